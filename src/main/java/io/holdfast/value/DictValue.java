@@ -10,7 +10,8 @@ import java.util.Map;
  */
 public record DictValue(Map<Value, Value> entries) implements Value {
   public DictValue(Map<Value, Value> entries) {
-    this.entries = entries instanceof RecordEntries ? entries : Collections.unmodifiableMap(entries);
+    this.entries = entries instanceof RecordEntries || entries instanceof EncodedEntries ? entries
+        : Collections.unmodifiableMap(entries);
   }
 
   /** A dict with text keys, in the order given: name, value, name, value … */

@@ -19,9 +19,13 @@ public final class StateJson {
   private final int depth; // with so many values around it, it is known to stay within the limit on nesting
 
   StateJson(DictValue dict, byte[] bytes, int depth) {
+    this(bytes, Weight.of(dict, Long.MAX_VALUE), depth);
+  }
+
+  StateJson(byte[] bytes, long weight, int depth) {
     this.bytes = bytes;
     this.depth = depth;
-    weight = Weight.of(dict, Long.MAX_VALUE);
+    this.weight = weight;
   }
 
   /**
@@ -67,7 +71,8 @@ public final class StateJson {
   }
 
   static StateJson keptBy(DictValue dict, int depth) {
-    StateJson json = dict.entries() instanceof RecordEntries entries ? entries.encoded : null;
+    StateJson json = dict.entries() instanceof RecordEntries entries ? entries.encoded
+        : dict.entries() instanceof EncodedEntries written ? written.encoded : null;
     return json != null && depth <= json.depth ? json : null;
   }
 

@@ -1,0 +1,60 @@
+package io.holdfast.model.fields;
+
+import com.fasterxml.jackson.databind.JavaType;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The types that an object uses but does not own as data. They are known by name, since most libraries are absent. */
+final class Dependencies {
+  private static final Set<String> TYPES = Set.of(
+      "org.slf4j.Logger", "java.util.logging.Logger", "java.lang.System$Logger", "org.apache.logging.log4j.Logger",
+      "org.apache.commons.logging.Log", "org.jboss.logging.Logger",
+      "java.util.concurrent.locks.Lock", "java.util.concurrent.locks.ReadWriteLock",
+      "java.util.concurrent.locks.StampedLock", "java.util.concurrent.locks.Condition",
+      "java.util.concurrent.Executor", "java.util.concurrent.ScheduledFuture", "java.lang.Thread",
+      "java.lang.ThreadLocal", "java.util.Timer", "java.util.TimerTask", "java.lang.ClassLoader",
+      "java.lang.AutoCloseable", "javax.sql.DataSource", "java.net.http.HttpClient",
+      "java.time.InstantSource", "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom",
+      "java.time.format.DateTimeFormatter", "java.text.Format", "java.text.Collator",
+      "com.fasterxml.jackson.core.ObjectCodec", "com.fasterxml.jackson.databind.ObjectWriter", "com.google.gson.Gson",
+      "org.springframework.aop.SpringProxy", "io.micrometer.core.instrument.Meter",
+      "io.micrometer.core.instrument.MeterRegistry", "io.opentelemetry.api.trace.Tracer",
+      "io.holdfast.client.SharedObjects", "io.holdfast.host.Host");
+  private static final List<String> PACKAGES = List.of("io.holdfast.client.blocking.", "io.holdfast.types.Shared");
+  /** These would match, but hold data, which must not be left out in silence. */
+  private static final Set<String> DATA = Set.of("java.io.ByteArrayOutputStream", "java.io.ByteArrayInputStream",
+      "java.io.StringWriter", "java.io.StringReader", "java.io.CharArrayWriter", "io.vertx.core.buffer.Buffer",
+      "io.vertx.core.MultiMap", "io.vertx.core.AsyncResult", "io.vertx.core.Promise");
+  /** The interfaces of Vert.x that users' classes implement. All others stand for Vert.x and its clients. */
+  private static final Set<String> NEUTRAL = Set.of("io.vertx.core.shareddata.Shareable",
+      "io.vertx.core.shareddata.ClusterSerializable", "io.vertx.core.Handler", "io.vertx.core.Completable",
+      "io.vertx.core.Verticle", "io.vertx.core.Deployable");
+
+  private Dependencies() {
+  }
+
+  static boolean include(Class<?> type) {
+    List<Class<?>> all = supertypes(type).toList();
+    return all.stream().noneMatch(each -> DATA.contains(each.getName()))
+        && (Proxy.isProxyClass(type) || all.stream().anyMatch(Dependencies::isListed));
+  }
+
+  /** Also true for an array, collection or map of dependencies. */
+  static boolean include(JavaType declared) {
+    return include(declared.getRawClass()) || declared.isContainerType() && declared.getContentType() != null
+        && include(declared.getContentType().getRawClass());
+  }
+
+  private static boolean isListed(Class<?> type) {
+    String name = type.getName();
+    return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
+        || type.isInterface() && name.startsWith("io.vertx.") && !NEUTRAL.contains(name);
+  }
+
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
+        Stream.of(type.getInterfaces())).flatMap(Dependencies::supertypes));
+  }
+}

@@ -1,0 +1,153 @@
+package io.holdfast.model.fields;
+
+import io.holdfast.model.fields.FieldLayout.Given;
+import io.holdfast.model.fields.FieldLayout.Holding;
+import io.holdfast.model.fields.FieldLayout.Items;
+import io.holdfast.model.fields.FieldLayout.OfArray;
+import io.holdfast.model.fields.FieldLayout.Refused;
+import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** What a factory has made, before any call or stored state has changed it. */
+final class FactoryObjects {
+  /** Deeper objects are restored as copies, so that a long chain needs no deep recursion. */
+  private static final int DEEPEST_HOME = 16;
+  private static final int LONGEST_PATH = 400;
+
+  /** An object that is restored in place for as long as it stays in its field. */
+  static final class Home {
+    Object object; // replaced by a copy if the original may be shared with other code
+    final FieldLayout layout;
+    /** By the names of fields. The part of a holder has the empty name. */
+    final Map<String, Home> children = new LinkedHashMap<>();
+    /** The functions and monitors in its fields. */
+    final Map<String, Object> given = new HashMap<>();
+
+    Home(Object object, FieldLayout layout) {
+      this.object = object;
+      this.layout = layout;
+    }
+  }
+
+  /** An object to look at. @param parent null unless only fields lead to it from the root */
+  private record Visit(Object object, String path, Home parent, String name, int depth) {
+  }
+
+  final Home root;
+  private final FieldLayouts layouts;
+  private final Map<Object, String> paths = new IdentityHashMap<>(); // of what is never stored
+  private final Map<String, Object> byPath = new HashMap<>();
+  private final Set<String> leftOut = new TreeSet<>();
+
+  FactoryObjects(Object instance, FieldLayouts layouts) {
+    this.layouts = layouts;
+    Home above = new Home(null, null);
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    List<Visit> unstored = new ArrayList<>();
+    Deque<Visit> inFields = new ArrayDeque<>(List.of(new Visit(instance, "", above, "", 0)));
+    Deque<Visit> inItems = new ArrayDeque<>(); // later, so that an object with a field of its own gets a home
+    while (!inFields.isEmpty() || !inItems.isEmpty()) {
+      Visit next = inFields.isEmpty() ? inItems.poll() : inFields.poll();
+      FieldLayout layout = next.object == null ? null : layouts.of(next.object.getClass());
+      if (layout instanceof Given || layout != null && next.object.getClass() == Object.class) {
+        give(next);
+      } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
+        look(next, layout, visit -> (visit.parent == null ? inItems : inFields).add(visit), unstored::add);
+      }
+    }
+    unstored.stream().filter(visit -> !seen.contains(visit.object)).forEach(this::give);
+    root = above.children.get("");
+  }
+
+  private void give(Visit visit) {
+    if (visit.parent != null) {
+      leftOut.add(visit.path);
+      visit.parent.given.put(visit.name, visit.object);
+    }
+    if (visit.object != null && visit.path.length() <= LONGEST_PATH
+        && !(layouts.of(visit.object.getClass()) instanceof Scalar)) {
+      paths.putIfAbsent(visit.object, visit.path);
+      byPath.put(visit.path, visit.object);
+    }
+  }
+
+  private void look(Visit visit, FieldLayout layout, Consumer<Visit> stored, Consumer<Visit> unstored) {
+    Object object = visit.object;
+    Home home = visit.parent == null || !canFill(object, layout) || visit.depth > DEEPEST_HOME ? null
+        : new Home(object, layout);
+    if (home != null) {
+      visit.parent.children.put(visit.name, home);
+    }
+    String path = visit.path.length() > LONGEST_PATH ? visit.path : visit.path.isEmpty() ? "" : visit.path + ".";
+    if (layout instanceof Holding holding && holding.sharesPart()) {
+      stored.accept(new Visit(partOf(object, holding), visit.path, home, "", visit.depth + 1));
+    } else if (layout instanceof ObjectLayout fields) {
+      for (Slot slot : fields.slots) {
+        (slot.isStored ? stored : unstored).accept(new Visit(slot.get(object),
+            path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1));
+      }
+    }
+    Items items = layout instanceof ObjectLayout fields ? fields.base : layout instanceof Items own ? own : null;
+    if (items != null && JdkContainers.comparatorOf(object) != null) {
+      unstored.accept(new Visit(JdkContainers.comparatorOf(object), path + "comparator()", null, "", 0));
+    }
+    if (layout instanceof Items && object instanceof Map<?, ?> map) {
+      map.forEach((key, item) -> stored.accept(new Visit(item, visit.path + "[" + keyText(key) + "]", null, "", 0)));
+    } else if (layout instanceof Items || layout instanceof OfArray && object instanceof Object[]) {
+      int place = 0;
+      for (Object item : object instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) object) {
+        stored.accept(new Visit(item, visit.path + "[" + place++ + "]", null, "", 0));
+      }
+    }
+  }
+
+  private static Object partOf(Object holder, Holding layout) {
+    try {
+      return layout.part().apply(holder);
+    } catch (UnfitField hidden) {
+      return null; // the writer says so, with the path
+    }
+  }
+
+  /** Items under other keys get a path that is too long to count. */
+  private String keyText(Object key) {
+    return key != null && layouts.of(key.getClass()) instanceof Scalar scalar ? scalar.write().apply(key).toString()
+        : "?".repeat(LONGEST_PATH);
+  }
+
+  private boolean canFill(Object object, FieldLayout layout) {
+    return layouts.constantName(object) == null && !(layout instanceof Refused)
+        && !(layout instanceof Items items && items.freeze() != null)
+        && !(layout instanceof Holding holding && holding.fill() == null && !holding.sharesPart())
+        && !(object instanceof Record);
+  }
+
+  /** Where the factory has put this dependency or function; null if it has not. */
+  String pathOf(Object object) {
+    return paths.get(object);
+  }
+
+  /** Returns null if the factory has put nothing there. */
+  Object at(String path) {
+    return byPath.get(path);
+  }
+
+  /** The paths of the fields that are not stored. */
+  Set<String> leftOut() {
+    return leftOut;
+  }
+}

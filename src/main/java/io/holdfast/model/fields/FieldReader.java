@@ -1,0 +1,480 @@
+package io.holdfast.model.fields;
+
+import static io.holdfast.model.fields.FieldWriter.ANY;
+import static io.holdfast.model.fields.StateKeys.CLASS;
+import static io.holdfast.model.fields.StateKeys.DATA;
+import static io.holdfast.model.fields.StateKeys.ENTRIES;
+import static io.holdfast.model.fields.StateKeys.GIVEN;
+import static io.holdfast.model.fields.StateKeys.ID;
+import static io.holdfast.model.fields.StateKeys.IS;
+import static io.holdfast.model.fields.StateKeys.ITEMS;
+import static io.holdfast.model.fields.StateKeys.MADE;
+import static io.holdfast.model.fields.StateKeys.MORE;
+import static io.holdfast.model.fields.StateKeys.NOW;
+import static io.holdfast.model.fields.StateKeys.RULE;
+import static io.holdfast.model.fields.StateKeys.SAME;
+import static io.holdfast.model.fields.StateKeys.STATIC;
+import static io.holdfast.model.fields.StateKeys.VALUE;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.fields.FactoryObjects.Home;
+import io.holdfast.model.fields.FieldLayout.Holding;
+import io.holdfast.model.fields.FieldLayout.Items;
+import io.holdfast.model.fields.FieldLayout.OfArray;
+import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.value.BoolValue;
+import io.holdfast.value.BytesValue;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.FloatValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import java.lang.reflect.Array;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** Gives a stored state to an instance that a factory has just made. */
+final class FieldReader {
+  private static final String KEEP_TYPE = "; declare it as before, and add a field with another name for the new type";
+
+  private final FieldLayouts layouts;
+  private final FactoryObjects made;
+  private final NestedConstructors constructors;
+  private final StateMemory memory;
+  private final BiPredicate<Object, Object> haveSameData;
+  private final Map<Long, Home> homes = new HashMap<>(); // of the objects that have numbers
+  private final Set<Long> begun = new HashSet<>();
+  private final Deque<Runnable> deep = new ArrayDeque<>();
+  private final List<ItemsToFill> keyed = new ArrayList<>();
+  private final Deque<String> path = new ArrayDeque<>();
+  private final Set<String> unknown = new TreeSet<>();
+
+  FieldReader(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory,
+      BiPredicate<Object, Object> haveSameData) {
+    this.layouts = layouts;
+    this.made = made;
+    this.constructors = constructors;
+    this.memory = memory;
+    this.haveSameData = haveSameData;
+  }
+
+  /** Returns the stored fields that the classes do not have, each with its class. */
+  Set<String> readInstance(DictValue state) {
+    index(state);
+    if (state.get(MORE) instanceof ListValue more) {
+      more.items().forEach(each -> memory.deep.add(idIn((DictValue) each)));
+    }
+    bind(state, made.root);
+    if (read(state, ANY, made.root) != made.root.object) {
+      throw new UnfitField("has stored another kind of object than the factory makes");
+    }
+    for (Runnable next = deep.poll(); next != null; next = deep.poll()) {
+      next.run();
+    }
+    // A key or a comparator may depend on fields that were not read when its collection was first filled.
+    keyed.forEach(ItemsToFill::fillForGood);
+    if (memory.unknown.isEmpty()) {
+      memory.stored.clear();
+      memory.read.clear();
+    }
+    return unknown;
+  }
+
+  private static Long idIn(DictValue stored) {
+    return stored.get(ID) instanceof IntValue id ? id.value() : null;
+  }
+
+  private void index(Value stored) {
+    if (stored instanceof ListValue list) {
+      list.items().forEach(this::index);
+    } else if (stored instanceof DictValue dict && dict.get(DATA) == null) {
+      Long id = idIn(dict);
+      if (id != null) {
+        memory.stored.put(id, dict);
+        memory.lastId = Math.max(memory.lastId, id);
+      }
+      dict.entries().values().forEach(this::index);
+    }
+  }
+
+  // ---------------------------------------------------------------- what the factory has made
+
+  /** First, because a reference to such an object may be read before its own field. */
+  private void bind(Value field, Home home) {
+    Value stored = field instanceof DictValue reference && reference.get(SAME) instanceof IntValue id
+        ? memory.stored.get(id.value()) : field;
+    if (home == null || !(stored instanceof DictValue dict) || !isOfMaker(dict)
+        || idIn(dict) != null && homes.putIfAbsent(idIn(dict), home) != null) {
+      return;
+    }
+    if (home.layout instanceof ObjectLayout layout) {
+      layout.slots.forEach(slot -> bind(storedField(dict, slot, new HashSet<>()), home.children.get(slot.name)));
+    } else if (home.layout instanceof Holding) {
+      bind(dict.get(VALUE), home.children.get(""));
+    }
+  }
+
+  private static boolean isOfMaker(Value stored) {
+    return !(stored instanceof DictValue dict) || dict.get(MADE) != null || dict.get(CLASS) == null;
+  }
+
+  /** What is stored for a field, under its name or a former one; null for nothing. @param used gets those names */
+  private static Value storedField(DictValue owner, Slot slot, Set<String> used) {
+    Value found = null;
+    List<String> names = new ArrayList<>(List.of(slot.name));
+    names.addAll(slot.formerNames);
+    for (String name : names) {
+      Value stored = owner.get(name);
+      if (stored instanceof DictValue renamed && renamed.get(NOW) instanceof StringValue now) {
+        used.add(name);
+        if (found == null) { // a later version of the class has written it
+          used.add(now.value());
+          found = owner.get(now.value());
+        }
+      } else if (stored != null && found == null) {
+        used.add(name);
+        found = stored;
+      }
+    }
+    return found;
+  }
+
+  // ---------------------------------------------------------------- one value
+
+  private Object part(String step, Value stored, JavaType declared, Home home) {
+    path.addLast(step);
+    try {
+      Object object = read(stored, declared, home);
+      Class<?> wanted = FieldLayouts.boxed(declared.getRawClass());
+      if (object == null ? declared.isPrimitive() : !wanted.isInstance(object)) {
+        throw unfit(declared, object == null ? "null" : "a " + object.getClass().getName());
+      }
+      return object;
+    } catch (UnfitField unfit) {
+      throw unfit.in(step);
+    } finally {
+      path.removeLast();
+    }
+  }
+
+  private static UnfitField unfit(JavaType declared, String stored) {
+    return new UnfitField("is declared as " + declared.getRawClass().getTypeName() + ", which cannot take what is "
+        + "stored: " + stored + KEEP_TYPE);
+  }
+
+  private static UnfitField unfit(JavaType declared, Value stored) {
+    return unfit(declared, stored instanceof IntValue || stored instanceof FloatValue ? "a number"
+        : stored instanceof StringValue ? "text" : stored instanceof BoolValue ? "a boolean"
+        : stored instanceof ListValue ? "a list" : stored instanceof DictValue ? "an object or a map" : "bytes");
+  }
+
+  /** @param home what the factory or a constructor has put into this place; null for nothing that could be filled */
+  private Object read(Value stored, JavaType declared, Home home) {
+    if (stored instanceof DictValue dict) {
+      if (dict.get(SAME) instanceof IntValue id) {
+        return shared(id.value(), declared);
+      } else if (dict.get(GIVEN) instanceof StringValue given) {
+        return supplied(made.at(given.value()), "what the factory had put into the field " + given.value());
+      } else if (dict.get(STATIC) instanceof StringValue constant) {
+        return supplied(layouts.constant(constant.value()), "the constant " + constant.value());
+      } else if (idIn(dict) != null) {
+        return shared(idIn(dict), declared);
+      }
+    }
+    return make(stored, declared, isOfMaker(stored) ? home : null);
+  }
+
+  private static Object supplied(Object object, String what) {
+    if (object == null) {
+      throw new UnfitField("refers to " + what + ", which is gone; add it again");
+    }
+    return object;
+  }
+
+  private Object shared(long id, JavaType declared) {
+    Object known = memory.read.get(id);
+    if (known != null) {
+      return known;
+    } else if (!begun.add(id)) {
+      throw new UnfitField("leads back to an object that cannot be made before its parts; declare the fields in their "
+          + "earlier order");
+    }
+    return make(memory.stored.get(id), homes.containsKey(id) ? declared : ANY, homes.get(id));
+  }
+
+  /** Lets the parts of an object refer to it. */
+  private Object remember(Value stored, Object object) {
+    Long id = stored instanceof DictValue dict ? idIn(dict) : null;
+    if (id != null) {
+      memory.read.put(id, object);
+      memory.ids.put(object, id);
+    }
+    return object;
+  }
+
+  private Object make(Value stored, JavaType declared, Home home) {
+    if (stored == Value.none()) {
+      return null;
+    }
+    DictValue dict = stored instanceof DictValue own ? own : null;
+    FieldLayout layout = home != null ? home.layout : dict != null && dict.get(CLASS) instanceof StringValue name
+        ? layouts.named(name.value(), declared.getRawClass()) : usualFor(stored, declared);
+    if (dict != null && dict.get(VALUE) != null && !(layout instanceof Holding || layout instanceof Scalar
+        && dict.get(CLASS) != null)) {
+      return read(dict.get(VALUE), declared, home); // its field had a holder around it, such as an atomic
+    }
+    Object object;
+    if (layout instanceof Scalar scalar) {
+      object = scalar(dict == null ? stored : dict.get(dict.get(DATA) != null ? DATA : VALUE), scalar, declared);
+    } else if (layout instanceof Holding holding) {
+      object = holder(stored, holding, declared, home);
+    } else if (layout instanceof Items items) {
+      object = container(stored, items, declared, home);
+    } else if (layout instanceof OfArray array) {
+      object = array(stored, array.type(), declared, home);
+    } else if (layout instanceof ObjectLayout own && (dict != null || own.base != null)) {
+      object = own.type.isRecord() ? record(dict, own) : object(stored, own, home);
+    } else {
+      throw unfit(declared, stored);
+    }
+    Object constant = dict != null && dict.get(IS) instanceof StringValue name ? layouts.constant(name.value()) : null;
+    return remember(stored, constant != null && haveSameData.test(constant, object) ? constant : object);
+  }
+
+  private FieldLayout usualFor(Value stored, JavaType declared) {
+    Class<?> natural = stored instanceof StringValue ? String.class : stored instanceof IntValue ? Long.class
+        : stored instanceof FloatValue ? Double.class : stored instanceof BoolValue ? Boolean.class : null;
+    return natural != null && declared.getRawClass().isAssignableFrom(natural) ? layouts.of(natural)
+        : layouts.usualFor(declared, stored instanceof DictValue dict && dict.get(ITEMS) == null);
+  }
+
+  private Object scalar(Value stored, Scalar written, JavaType declared) {
+    Class<?> wanted = FieldLayouts.boxed(declared.getRawClass());
+    Scalar scalar = !wanted.isAssignableFrom(written.type()) && layouts.of(wanted) instanceof Scalar own ? own : written;
+    try {
+      return scalar.read().apply(stored);
+    } catch (UnfitField unfit) {
+      throw unfit;
+    } catch (RuntimeException wrongKind) {
+      throw unfit(declared, stored == null ? DictValue.of() : stored);
+    }
+  }
+
+  private Object holder(Value stored, Holding holding, JavaType declared, Home home) {
+    if (home != null) {
+      remember(stored, home.object);
+    }
+    Value contents = stored instanceof DictValue dict && dict.get(VALUE) != null ? dict.get(VALUE) : stored;
+    Home ofPart = home == null ? null : home.children.get("");
+    JavaType type = holding.partType().apply(declared);
+    Object part = contents == stored ? make(contents, type, ofPart) : read(contents, type, ofPart);
+    try {
+      if (home != null && holding.fill() != null) {
+        holding.fill().accept(home.object, part);
+        return home.object;
+      }
+      return home != null && holding.part().apply(home.object) == part ? home.object : holding.make().apply(part);
+    } catch (ClassCastException | NullPointerException | IllegalArgumentException wrongKind) {
+      throw unfit(declared, contents);
+    }
+  }
+
+  // ---------------------------------------------------------------- collections
+
+  private Object array(Value stored, Class<?> type, JavaType declared, Home home) {
+    Value contents = stored instanceof DictValue dict ? dict.get(ITEMS) : stored;
+    Object whole = contents instanceof BytesValue bytes && type == byte[].class ? bytes.value()
+        : contents instanceof StringValue text && type == char[].class ? text.value().toCharArray() : null;
+    if (whole == null && !(contents instanceof ListValue)) {
+      throw unfit(declared, stored);
+    }
+    int length = whole != null ? Array.getLength(whole) : ((ListValue) contents).items().size();
+    Object array = remember(stored, home != null && Array.getLength(home.object) == length ? home.object
+        : Array.newInstance(type.getComponentType(), length));
+    if (whole != null) {
+      System.arraycopy(whole, 0, array, 0, length);
+    } else {
+      JavaType component = FieldWriter.componentType(type, declared);
+      for (int i = 0; i < length; i++) {
+        Array.set(array, i, part(UnfitField.ITEM, ((ListValue) contents).items().get(i), component, null));
+      }
+    }
+    return array;
+  }
+
+  private Object container(Value stored, Items written, JavaType declared, Home home) {
+    Value rule = stored instanceof DictValue dict ? dict.get(RULE) : null;
+    Object container = home != null ? home.object : empty(written, rule, declared);
+    Items usual = JdkContainers.usualFor(declared.getRawClass(), written.isMap());
+    if (home == null && written.freeze() == null && !declared.getRawClass().isInstance(container) && usual != null
+        && rule == null && !(stored instanceof DictValue dict && idIn(dict) != null)) {
+      container = empty(usual, null, declared); // the field is declared as another collection now
+    }
+    if (written.freeze() == null) {
+      remember(stored, container);
+    }
+    ItemsToFill items = itemsOf(stored, container, null, declared);
+    if (written.freeze() == null) {
+      fill(items);
+      return container;
+    }
+    items.fillForGood();
+    Object frozen = written.freeze().apply(container);
+    keyed.add(items.toFindIn(frozen));
+    return frozen;
+  }
+
+  private Object empty(Items items, Value rule, JavaType declared) {
+    Object own = rule != null ? part("comparator()", rule, ANY, null) : items.name().startsWith("java.util.Enum")
+        ? (items.isMap() ? FieldWriter.keyType(declared) : FieldWriter.itemType(declared)).getRawClass() : null;
+    try {
+      return items.make().apply(own);
+    } catch (RuntimeException lacksRule) {
+      throw new UnfitField("has stored the items of a " + items.name() + " that the factory no longer makes; make it "
+          + "there again");
+    }
+  }
+
+  private ItemsToFill itemsOf(Value stored, Object container, ObjectLayout subclass, JavaType declared) {
+    boolean isMap = container instanceof Map;
+    Value contents = stored instanceof DictValue dict && dict.get(isMap ? ENTRIES : ITEMS) != null
+        ? dict.get(isMap ? ENTRIES : ITEMS) : stored;
+    List<Object> items = new ArrayList<>(); // of a map: a key, its value, and so on
+    JavaType item = FieldWriter.itemType(declared);
+    if (contents instanceof ListValue list && (!isMap || contents != stored)) {
+      for (Value each : list.items()) {
+        if (isMap) {
+          items.add(part("keySet()", ((ListValue) each).items().get(0), FieldWriter.keyType(declared), null));
+        }
+        items.add(part(UnfitField.ITEM, isMap ? ((ListValue) each).items().get(1) : each, item, null));
+      }
+    } else if (isMap && contents instanceof DictValue entries && entries.get(ITEMS) == null
+        && entries.get(CLASS) == null) {
+      entries.entries().forEach((key, value) -> {
+        items.add(part("keySet()", key, FieldWriter.keyType(declared), null));
+        items.add(part(UnfitField.ITEM, value, item, null));
+      });
+    } else {
+      throw unfit(declared, stored);
+    }
+    return new ItemsToFill(container, subclass, items, List.copyOf(path));
+  }
+
+  private void fill(ItemsToFill items) {
+    if (items.container() instanceof List) {
+      items.fillForGood();
+    } else {
+      items.fillForNow();
+      keyed.add(items);
+    }
+  }
+
+  // ---------------------------------------------------------------- fields
+
+  private Object record(DictValue stored, ObjectLayout layout) {
+    Set<String> used = new HashSet<>();
+    Object[] components = layout.slots.stream().map(slot -> {
+      Value value = storedField(stored, slot, used);
+      return value == null ? NestedConstructors.zero(slot.field.getType()) : part(slot.name, value, slot.type, null);
+    }).toArray();
+    Object record = NestedConstructors.record(layout, components);
+    keepUnknown(record, layout, stored, used);
+    return record;
+  }
+
+  private Object object(Value given, ObjectLayout layout, Home home) {
+    DictValue stored = given instanceof DictValue dict && (layout.base == null || dict.get(ITEMS) != null
+        || dict.get(ENTRIES) != null) ? dict : DictValue.of(); // else the field had a plain collection
+    if (layout.base == null && (stored.get(ITEMS) != null || stored.get(ENTRIES) != null)) {
+      throw new UnfitField("is a " + layout.name() + " now, which cannot take the stored items" + KEEP_TYPE);
+    }
+    Set<String> used = new HashSet<>();
+    Map<Slot, Value> fields = new LinkedHashMap<>();
+    for (Slot slot : layout.slots) {
+      Set<String> names = new HashSet<>();
+      Value value = storedField(stored, slot, names);
+      if (value != null && (slot.isStored || value instanceof DictValue reference
+          && (reference.get(GIVEN) != null || reference.get(STATIC) != null))) {
+        fields.put(slot, value);
+        used.addAll(names);
+      }
+    }
+    Map<String, Home> children = home != null ? home.children : new HashMap<>();
+    Object object = remember(given, home != null ? inPlace(home, layout) : nested(layout, fields, children));
+    keepUnknown(object, layout, stored, used);
+    Runnable fill = () -> {
+      Map<Slot, Object> values = new LinkedHashMap<>();
+      fields.forEach((slot, value) -> {
+        values.put(slot, part(slot.name, value, slot.type, children.get(slot.name)));
+        slot.set(object, values.get(slot));
+      });
+      if (layout.base != null) {
+        fill(itemsOf(given, object, layout, layout.itemTypes).with(values));
+      }
+    };
+    if (memory.deep.contains(idIn(stored))) {
+      deep.add(fill);
+    } else {
+      fill.run();
+    }
+    return object;
+  }
+
+  /** A configuration that the factory was given is not the object's own to overwrite, so it gets a copy of that. */
+  private Object inPlace(Home home, ObjectLayout layout) {
+    if (home != made.root && layout.looksImmutable()) {
+      Object copy = NestedConstructors.bare(layout.type);
+      layout.slots.forEach(slot -> slot.set(copy, slot.get(home.object)));
+      home.object = copy;
+    }
+    return home.object;
+  }
+
+  /** @param children gets the collections of the constructor that are to be filled */
+  private Object nested(ObjectLayout layout, Map<Slot, Value> fields, Map<String, Home> children) {
+    List<Slot> ofConstructor = layout.slots.stream().filter(slot -> !fields.containsKey(slot) ? slot.isStored
+        : fields.get(slot) instanceof DictValue dict && dict.get(MADE) != null && !homes.containsKey(idIn(dict)))
+        .toList();
+    boolean needsOne = layout.base != null || !ofConstructor.isEmpty();
+    Object object = !needsOne && fields.size() == layout.slots.size() ? null : constructors.construct(layout,
+        slot -> fields.containsKey(slot) ? part(slot.name, fields.get(slot), slot.type, null) : null);
+    if (object == null && needsOne) {
+      UnfitField unfit = new UnfitField("needs its value from a constructor of " + layout.name() + ", and each one "
+          + "throws; add a constructor without parameters, which may be private");
+      throw ofConstructor.isEmpty() ? unfit : unfit.in(ofConstructor.get(0).name);
+    } else if (object == null) {
+      return NestedConstructors.bare(layout.type);
+    }
+    for (Slot slot : ofConstructor) {
+      Object own = slot.get(object);
+      if (own != null && fields.containsKey(slot)) {
+        children.put(slot.name, new Home(own, layouts.of(own.getClass())));
+        bind(fields.get(slot), children.get(slot.name));
+      }
+    }
+    return object;
+  }
+
+  private void keepUnknown(Object object, ObjectLayout layout, DictValue stored, Set<String> used) {
+    stored.entries().forEach((key, value) -> {
+      String name = ((StringValue) key).value();
+      if (!name.startsWith("@") && !used.contains(name)) {
+        memory.unknown.computeIfAbsent(object, first -> new LinkedHashMap<>()).put(name, value);
+        if (!(value instanceof DictValue renamed && renamed.get(NOW) != null)) {
+          unknown.add(layout.type.getSimpleName() + "." + name);
+        }
+      }
+    });
+  }
+}

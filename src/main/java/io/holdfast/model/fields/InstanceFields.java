@@ -1,0 +1,152 @@
+package io.holdfast.model.fields;
+
+import com.fasterxml.jackson.core.JsonEncoding;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.fields.FieldLayout.Refused;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.EncodedEntries;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.ValueJson;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The fields of one instance as its state. One thread uses it at a time. */
+@ApiStatus.Internal
+public final class InstanceFields {
+  /** The version of such a state. Those of a {@code StateForm} begin at 1. */
+  public static final long VERSION = 0;
+  /** A state is inside its fact, and a watcher gets that inside an answer. */
+  private static final int DEPTH_AROUND = 8;
+
+  private final FieldLayouts layouts;
+  private final FactoryObjects made;
+  private final NestedConstructors constructors;
+  private final StateMemory memory = new StateMemory();
+  private final Bytes bytes = new Bytes();
+  private byte[] last; // the JSON that is stored; null for none
+  private int objects = 4; // in that state
+
+  /**
+   * Looks at an instance that its factory has just made.
+   *
+   * @param without the fields to leave out: {@code name} of the instance's class, or {@code Class.name} of any
+   * @throws UnfitField if no state of this instance could be stored
+   */
+  public InstanceFields(Object instance, Set<String> without) {
+    layouts = new FieldLayouts(instance.getClass(), without);
+    constructors = new NestedConstructors(layouts);
+    made = new FactoryObjects(instance, layouts);
+    if (made.root == null) {
+      throw new UnfitField("is a " + instance.getClass().getName() + ", " + (layouts.of(instance.getClass())
+          instanceof Refused refused ? refused.why() : "which cannot take a stored state") + "; keep the data in "
+          + "fields of a class of your own");
+    }
+  }
+
+  /** The paths of the fields that come from the factory. */
+  public Set<String> leftOut() {
+    return made.leftOut();
+  }
+
+  /**
+   * Gives the instance a stored state. Call it at most once, before any of the instance's methods.
+   *
+   * @return the stored fields that the classes do not have. They stay in the state
+   * @throws UnfitField if a field cannot take what is stored; the instance is then of no use
+   */
+  public Set<String> restore(DictValue state) {
+    last = ValueJson.toBytes(state);
+    try {
+      return new FieldReader(layouts, made, constructors, memory, this::haveSameData).readInstance(state);
+    } catch (StackOverflowError e) {
+      throw new UnfitField("has stored objects that are nested too deep to be read in the present order of the fields; "
+          + "declare the fields in their earlier order");
+    }
+  }
+
+  /**
+   * Reads the fields.
+   *
+   * @return null if the state is the one that was last returned or restored
+   * @throws UnfitField if a copy would differ, or is too large
+   */
+  public DictValue changed() {
+    boolean isWhole = false;
+    while (!isWhole) {
+      isWhole = write(memory, made, writer -> {
+        boolean isDone = writer.writeInstance();
+        objects = writer.objects();
+        return isDone;
+      });
+    }
+    if (last != null && Arrays.equals(last, 0, last.length, bytes.all, 0, bytes.length)) {
+      return null;
+    }
+    last = bytes.copy();
+    return EncodedEntries.dict(last, DEPTH_AROUND);
+  }
+
+  private interface Pass {
+    boolean run(FieldWriter writer) throws IOException;
+  }
+
+  private boolean write(StateMemory ids, FactoryObjects ofFactory, Pass pass) {
+    bytes.length = 0;
+    try (JsonGenerator out = ValueJson.FACTORY.createGenerator(bytes, JsonEncoding.UTF8)) {
+      return pass.run(new FieldWriter(layouts, ofFactory, constructors, ids, out, objects));
+    } catch (MalformedValue beyondLimits) {
+      throw new UnfitField("has a value that cannot be stored: " + beyondLimits.getMessage());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean haveSameData(Object constant, Object copy) {
+    try {
+      return constant.getClass() == copy.getClass() && Arrays.equals(alone(constant), alone(copy));
+    } catch (UnfitField changedSince) {
+      return false;
+    }
+  }
+
+  private byte[] alone(Object object) {
+    StateMemory ids = new StateMemory();
+    boolean isWhole = false;
+    while (!isWhole) {
+      isWhole = write(ids, null, writer -> writer.writeTop(object, null));
+    }
+    return bytes.copy();
+  }
+
+  /** Stops a writer soon after the limit, however large the state is. */
+  private static final class Bytes extends OutputStream {
+    private byte[] all = new byte[64];
+    private int length;
+
+    @Override
+    public void write(int octet) {
+      write(new byte[] {(byte) octet}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] source, int offset, int count) {
+      if (length + count > StateModel.MOST_BYTES) {
+        throw new UnfitField("has more than " + StateModel.MOST_BYTES + " bytes as JSON, the limit. Each call stores "
+            + "all fields, so keep large data in actors, one for each key (docs/actors.md)", true);
+      } else if (length + count > all.length) {
+        all = Arrays.copyOf(all, Math.min(StateModel.MOST_BYTES, 2 * (length + count)));
+      }
+      System.arraycopy(source, offset, all, length, count);
+      length += count;
+    }
+
+    byte[] copy() {
+      return Arrays.copyOf(all, length);
+    }
+  }
+}

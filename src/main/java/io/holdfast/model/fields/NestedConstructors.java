@@ -1,0 +1,191 @@
+package io.holdfast.model.fields;
+
+import io.holdfast.model.fields.FieldLayout.Given;
+import io.holdfast.model.fields.FieldLayout.Holding;
+import io.holdfast.model.fields.FieldLayout.Items;
+import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Makes the objects that calls have created. Most need no constructor. One runs only to supply what the state lacks: a
+ * new field, a transient one, a lock or a comparator. It gets the object's own immutable fields as arguments, and never
+ * anything that it could change.
+ */
+final class NestedConstructors {
+  private static final ClassValue<Constructor<?>> BARE = new ClassValue<>() {
+    @Override
+    protected Constructor<?> computeValue(Class<?> type) {
+      try { // by name, because the compiler warns of every use of this class
+        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+        return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+            .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
+      } catch (ReflectiveOperationException e) {
+        throw new UnfitField("needs the module jdk.unsupported to be restored; add it to the Java runtime");
+      }
+    }
+  };
+
+  private final FieldLayouts layouts;
+  private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();
+
+  NestedConstructors(FieldLayouts layouts) {
+    this.layouts = layouts;
+  }
+
+  /** Returns an object whose fields are all null or zero. */
+  static Object bare(Class<?> type) {
+    try {
+      return BARE.get(type).newInstance();
+    } catch (ReflectiveOperationException | InstantiationError e) {
+      throw new UnfitField("has stored an object without its class, and " + type.getName() + " is abstract");
+    }
+  }
+
+  /**
+   * Runs the constructor with the fewest parameters that accepts its arguments.
+   *
+   * @param stored gives the value of a field that {@link #isImmutable}
+   * @return null if each one throws
+   */
+  Object construct(ObjectLayout layout, Function<Slot, Object> stored) {
+    List<Constructor<?>> all = Stream.of(layout.type.getDeclaredConstructors())
+        .filter(each -> !each.isSynthetic() && each.trySetAccessible())
+        .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
+            .thenComparing(Constructor::toString)).toList();
+    for (Constructor<?> constructor : all) {
+      List<Slot> unused = new ArrayList<>(layout.slots.stream()
+          .filter(slot -> slot.isStored && isImmutable(slot.field.getType())).toList());
+      Object[] arguments = Stream.of(constructor.getParameters()).map(parameter -> {
+        Slot slot = slotFor(parameter, unused);
+        Object own = slot == null ? null : stored.apply(slot);
+        return own != null ? own : empty(parameter.getType());
+      }).toArray();
+      try {
+        return constructor.newInstance(arguments);
+      } catch (ReflectiveOperationException | IllegalArgumentException refused) {
+        // The next one may take them.
+      }
+    }
+    return null;
+  }
+
+  /** The field of the parameter's name, or without names the next one of its type. */
+  private static Slot slotFor(Parameter parameter, List<Slot> unused) {
+    List<Slot> ofType = unused.stream().filter(slot -> slot.field.getType() == parameter.getType()).toList();
+    Slot slot = ofType.stream().filter(each -> each.field.getName().equals(parameter.getName())).findAny()
+        .orElse(ofType.isEmpty() ? null : ofType.get(0));
+    unused.remove(slot);
+    return slot;
+  }
+
+  private boolean isImmutable(Class<?> type) {
+    return layouts.of(type) instanceof Scalar || type.isRecord() && Stream.of(type.getRecordComponents())
+        .allMatch(component -> layouts.of(component.getType()) instanceof Scalar);
+  }
+
+  private static Object empty(Class<?> type) {
+    if (type.isPrimitive()) {
+      return zero(type);
+    } else if (type.isArray()) {
+      return Array.newInstance(type.getComponentType(), 0);
+    }
+    Items items = type.isInterface() ? JdkContainers.usualFor(type, Map.class.isAssignableFrom(type)) : null;
+    return type == String.class ? "" : items == null ? null : items.make().apply(null);
+  }
+
+  static Object zero(Class<?> type) {
+    return type == Optional.class ? Optional.empty() : Array.get(Array.newInstance(type, 1), 0);
+  }
+
+  // ---------------------------------------------------------------- records, which only their constructors can make
+
+  /** @throws UnfitField if the constructor throws, or changes a component */
+  static Object record(ObjectLayout layout, Object[] components) {
+    Object record;
+    try {
+      Constructor<?> canonical = layout.type.getDeclaredConstructor(Stream.of(layout.type.getRecordComponents())
+          .map(RecordComponent::getType).toArray(Class<?>[]::new));
+      canonical.setAccessible(true);
+      record = canonical.newInstance(components);
+    } catch (ReflectiveOperationException e) {
+      throw new UnfitField("holds a " + layout.name() + ", whose constructor refuses the stored components with "
+          + (e.getCause() == null ? e : e.getCause()).getClass().getName() + "; let it accept them");
+    }
+    for (int i = 0; i < components.length; i++) {
+      Object given = components[i];
+      if (given != null && JdkScalars.of(given.getClass()) != null && !given.equals(layout.slots.get(i).get(record))) {
+        throw new UnfitField("is changed each time that the constructor of " + layout.name() + " runs; move that "
+            + "code to a static factory method").in(layout.slots.get(i).name);
+      }
+    }
+    return record;
+  }
+
+  /** Checks the first record of each class, so that such a constructor is found before a state depends on it. */
+  void requireKeptComponents(ObjectLayout layout, Record record) {
+    if (!layout.isChecked) {
+      record(layout, layout.slots.stream().map(slot -> slot.get(record)).toArray());
+      layout.isChecked = true;
+    }
+  }
+
+  // ---------------------------------------------------------------- what a constructor would supply
+
+  /** An object of the class as a restore would construct it, made once; null if none can be made. */
+  Object sample(ObjectLayout layout, Object model) {
+    return samples.computeIfAbsent(layout.type,
+        first -> Optional.ofNullable(construct(layout, slot -> slot.get(model)))).orElse(null);
+  }
+
+  boolean isFunction(Object object) {
+    FieldLayout layout = layouts.of(object.getClass());
+    return layout instanceof Given given && given.isFunction() || layout instanceof ObjectLayout own && own.isAnonymous
+        || object instanceof Comparator && layout instanceof Holding;
+  }
+
+  /** Whether these are the same function, apart from the objects that own them. */
+  boolean areAlike(Object one, Object owner, Object other, Object otherOwner) {
+    if (one == other || one == owner && other == otherOwner) {
+      return true;
+    } else if (one == null || other == null || one.getClass() != other.getClass() || !isFunction(one)) {
+      return false;
+    }
+    List<Object> captured = capturedBy(one);
+    List<Object> others = capturedBy(other);
+    return captured.size() == others.size() && IntStream.range(0, captured.size())
+        .allMatch(place -> areAlike(captured.get(place), owner, others.get(place), otherOwner));
+  }
+
+  private static List<Object> capturedBy(Object function) {
+    if (!FieldLayouts.isOfJdk(function.getClass())) {
+      return Stream.of(function.getClass().getDeclaredFields()).map(field -> read(field, function)).toList();
+    }
+    List<Object> parts = SerialParts.of(function);
+    return parts.get(0) instanceof SerializedLambda lambda
+        ? IntStream.range(0, lambda.getCapturedArgCount()).mapToObj(lambda::getCapturedArg).toList()
+        : parts.subList(1, parts.size());
+  }
+
+  private static Object read(Field field, Object function) {
+    try {
+      return field.trySetAccessible() ? field.get(function) : new Object();
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.holdfast.model.fields;
+
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.io.Externalizable;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A class whose fields can be read: the user's own, or a library's. It may extend a collection of the JDK. */
+final class ObjectLayout implements FieldLayout {
+  final Class<?> type;
+  /** Those of superclasses first. */
+  final List<Slot> slots = new ArrayList<>();
+  /** Null unless the class extends one of the {@link JdkContainers}. */
+  final Items base;
+  /** The class with the type arguments that it gives its base. */
+  final JavaType itemTypes;
+  /** Whether it is a hash table of its own, whose arrays are laid out by the hash codes of its keys. */
+  final boolean isTable;
+  final boolean hashesByIdentity;
+  final boolean isAnonymous;
+  /** Of a record: whether its constructor is known to leave its components as they are. */
+  boolean isChecked;
+  private final Class<?> firstOwn; // the class just below the JDK's
+
+  /** One field. */
+  static final class Slot {
+    final Field field;
+    final String name;
+    final SerializedString key;
+    final JavaType type;
+    final List<String> formerNames;
+    /** False if it is transient, a dependency, or named by the deployment. */
+    final boolean isStored;
+    final boolean isDependency;
+
+    private Slot(Field field, String name, boolean isLeftOut) {
+      this.field = field;
+      field.setAccessible(true);
+      this.name = name;
+      key = new SerializedString(name.startsWith("$") ? "$" + name : name);
+      type = TypeFactory.defaultInstance().constructType(field.getGenericType());
+      formerNames = FieldLayouts.formerNames(field);
+      isDependency = !isLeftOut && Dependencies.include(type);
+      isStored = !isLeftOut && !isDependency;
+    }
+
+    Object get(Object owner) {
+      try {
+        return field.get(owner);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    void set(Object owner, Object value) {
+      try {
+        field.set(owner, value);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  private ObjectLayout(Class<?> type, Deque<Class<?>> lineage, Items base, Predicate<Field> isNamed) {
+    this.type = type;
+    this.base = base;
+    itemTypes = base == null ? null : TypeFactory.defaultInstance().constructType(type);
+    firstOwn = lineage.peekFirst();
+    // Such a class marks its real data transient, too, as most collections do.
+    boolean writesItself = Externalizable.class.isAssignableFrom(type) || lineage.stream()
+        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+        .anyMatch(method -> method.getName().equals("writeObject") || method.getName().equals("writeReplace"));
+    Set<String> names = new HashSet<>();
+    fieldsOf(lineage).forEach(field -> slots.add(new Slot(field, names.add(field.getName()) ? field.getName()
+        : field.getDeclaringClass().getSimpleName() + "." + field.getName(),
+        isNamed.test(field) || Modifier.isTransient(field.getModifiers()) && !writesItself)));
+    isTable = base == null && (Map.class.isAssignableFrom(type) || Set.class.isAssignableFrom(type))
+        && slots.stream().anyMatch(slot -> slot.type.isArrayType());
+    hashesByIdentity = Stream.of(type.getMethods())
+        .anyMatch(method -> method.getName().equals("hashCode") && method.getDeclaringClass() == Object.class);
+    isAnonymous = type.isAnonymousClass();
+  }
+
+  /** Returns the layout of a class that is not the JDK's, or why it has none. */
+  static FieldLayout of(Class<?> type, Predicate<Field> isNamed) {
+    Deque<Class<?>> lineage = new ArrayDeque<>();
+    Class<?> ofJdk = type;
+    for (; !FieldLayouts.isOfJdk(ofJdk); ofJdk = ofJdk.getSuperclass()) {
+      lineage.addFirst(ofJdk);
+    }
+    Items base = JdkContainers.of(ofJdk);
+    if (base == null && !hasNoData(ofJdk)) {
+      return new Refused(type.getName(), "which extends " + ofJdk.getName() + ", whose fields are closed");
+    }
+    return fieldsOf(lineage).allMatch(Field::trySetAccessible) ? new ObjectLayout(type, lineage, base, isNamed)
+        : new Refused(type.getName(), "whose module does not open its package");
+  }
+
+  private static boolean hasNoData(Class<?> ofJdk) {
+    return ofJdk == Object.class || ofJdk == Record.class || ofJdk == Number.class
+        || ofJdk.getName().startsWith("java.util.Abstract") && Modifier.isAbstract(ofJdk.getModifiers());
+  }
+
+  private static Stream<Field> fieldsOf(Deque<Class<?>> lineage) {
+    return lineage.stream().flatMap(each -> Stream.of(each.getDeclaredFields()))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()));
+  }
+
+  @Override
+  public String name() {
+    return type.getName();
+  }
+
+  /** Whether only its constructor sets its fields. Such an object may be shared with other code. */
+  boolean looksImmutable() {
+    return base == null && slots.stream().allMatch(slot -> Modifier.isFinal(slot.field.getModifiers()));
+  }
+
+  // ---------------------------------------------------------------- the items of its base, past its overrides
+
+  Iterator<?> items(Object object) {
+    return base.isMap() ? ((Collection<?>) callBase(object, "entrySet", Set.class)).iterator()
+        : (Iterator<?>) callBase(object, "iterator", Iterator.class);
+  }
+
+  /** Calls the method of the JDK's class, which takes only objects. */
+  Object callBase(Object object, String method, Class<?> result, Object... arguments) {
+    try {
+      return MethodHandles.privateLookupIn(firstOwn, MethodHandles.lookup()).findSpecial(firstOwn.getSuperclass(),
+          method, MethodType.genericMethodType(arguments.length).changeReturnType(result), firstOwn).bindTo(object)
+          .invokeWithArguments(arguments);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+/**
+ * Stores the fields of a user's instance as JSON, and gives them to a new instance. Start at {@code InstanceFields}.
+ * {@code docs/journal-format.md} describes the JSON.
+ *
+ * <p>The conversions of {@code model.binding} make values that other languages can use, and may lose what a value
+ * cannot hold: classes, comparators, and which references lead to one object. Here <b>a copy is exact, or it is
+ * refused</b> by the path of its field. No getter, setter or {@code equals} of the user runs while a state is written.
+ *
+ * <ul>
+ *   <li>{@code FieldLayouts} gives each class its {@code FieldLayout}. The JDK's fields are closed, so its classes have
+ *       tables: {@code JdkScalars}, {@code JdkHolders} and {@code JdkContainers}. Any other JDK class is refused.
+ *   <li>{@code FactoryObjects} remembers what the factory has made. An object that is still in its field is restored
+ *       in place, so it keeps its comparator, and whatever has captured it. {@code Dependencies} and functions are
+ *       never stored: the state only says where the factory has put them.
+ *   <li>An object that a call has made is restored without a constructor, unless the state lacks one of its fields.
+ *       {@code NestedConstructors} has those rules.
+ * </ul>
+ */
+package io.holdfast.model.fields;
