@@ -7,6 +7,7 @@ import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Bookkeeping;
+import io.holdfast.object.instance.OpaqueInstance;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.object.instance.StandIn;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;

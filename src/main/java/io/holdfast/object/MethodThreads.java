@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * turn, as a thread gives up a monitor while it waits, unless a field of its object {@linkplain
  * PlainMethod#fieldThatNeedsTurn needs the turn}. Every method of this class runs on the object's context.
  */
-final class MethodThreads {
+@ApiStatus.Internal
+public final class MethodThreads {
   private static final Logger log = LoggerFactory.getLogger(MethodThreads.class);
   /** How many calls of one object may wait without the turn. */
   static final int MOST_WAITING = 1_000;
@@ -61,7 +63,7 @@ final class MethodThreads {
   }
 
   /** Runs the code of the call that has the turn. The call counts as running until {@link #finish}. */
-  Future<Object> run(Call call, PlainMethod method, Callable<Object> code) {
+  public Future<Object> run(Call call, PlainMethod method, Callable<Object> code) {
     if (unsafeField == null) {
       unsafeField = method.fieldThatNeedsTurn(instance);
     }
@@ -120,7 +122,7 @@ final class MethodThreads {
     }
   }
 
-  boolean holdsTurn() {
+  public boolean holdsTurn() {
     return running.containsKey(turns.pending());
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.object.instance.PlainObject;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -51,8 +52,8 @@ public final class ObjectDeployment {
     try {
       T object = factory.get();
       ((SharedObject<?>) object).deployment = own;
-      if (object instanceof PlainObject<?> plain) {
-        plain.onWorker |= own.methods != own.turns;
+      if (object instanceof PlainObject<?> plain && own.methods != own.turns) {
+        plain.runOnWorkers();
       }
       return object;
     } catch (RuntimeException | Error e) {

@@ -24,6 +24,7 @@ import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
+import io.holdfast.object.instance.PlainObject;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;

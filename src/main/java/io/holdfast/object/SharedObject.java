@@ -14,6 +14,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.marks.Changeable;
+import io.holdfast.object.instance.PlainObject;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.Value;

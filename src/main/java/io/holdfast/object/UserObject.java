@@ -112,6 +112,42 @@ public abstract class UserObject<F> extends SharedObject<F> {
     turn().live().requireReadable(fact);
   }
 
+  protected final ObjectEnvironment host() {
+    return turn().live().host;
+  }
+
+  protected final String objectName() {
+    return turn().live().name;
+  }
+
+  /** Why no call can run any more; null while they can. */
+  protected final HoldfastException whyEnded() {
+    return turn().live().whyEnded();
+  }
+
+  protected final void requireAlive() {
+    turn().live().requireAlive();
+  }
+
+  /** See {@link LiveObject#breakBecause(String, Throwable)}. */
+  protected final HoldfastException breakBecause(String what, Throwable defect) {
+    return turn().live().breakBecause(what, defect);
+  }
+
+  /** Completes when the facts of all turns before are durable. */
+  protected final Future<Void> lastKept() {
+    return turn().lastKept();
+  }
+
+  protected final MethodThreads newThreads(Object instance) {
+    return new MethodThreads(objectName(), instance, host(), turn().turns());
+  }
+
+  @Override
+  protected MethodThreads threads() {
+    return null;
+  }
+
   /** Of the latest operation. */
   protected final OperationContext operationContext() {
     return context;
@@ -132,7 +168,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
   }
 
   @Override
-  Object run(OperationModel operation, Arguments arguments) throws Throwable {
+  protected Object run(OperationModel operation, Arguments arguments) throws Throwable {
     Runnable leave = enter(operation.name());
     try {
       return perform(operation, arguments);

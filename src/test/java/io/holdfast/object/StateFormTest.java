@@ -17,7 +17,7 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateVersion;
-import io.holdfast.object.DescribedInstance.StateBecame;
+import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;

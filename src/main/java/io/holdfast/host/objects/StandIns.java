@@ -29,7 +29,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
-import io.holdfast.object.StandIn;
+import io.holdfast.object.instance.StandIn;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.types.pool.HostedClass.HostedMethod;
 import io.holdfast.types.pool.HostedObject;

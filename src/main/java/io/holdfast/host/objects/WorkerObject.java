@@ -10,7 +10,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.object.ObjectType;
-import io.holdfast.object.StandIn;
+import io.holdfast.object.instance.StandIn;
 import io.holdfast.types.pool.HostedObject;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;

@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;
@@ -58,14 +58,14 @@ public final class StandIn extends OpaqueInstance {
   }
 
   @Override
-  Object run(OperationModel operation, Arguments arguments) {
-    Call call = turn().current();
-    if (turn().passed() == null || operation.reads()) {
+  protected Object run(OperationModel operation, Arguments arguments) {
+    Call call = running();
+    if (!isDurable() || operation.reads()) {
       return object.run(operation.name(), call);
     }
     mayRunElsewhere();
     Promise<Value> answer = Promise.promise();
-    turn().live().host.run(() -> turn().lastKept() // this turn is over then
+    host().run(() -> lastKept() // this turn is over then
         .compose(kept -> object.run(operation.name(), call)).onComplete(answer));
     return answer.future();
   }
@@ -82,7 +82,7 @@ public final class StandIn extends OpaqueInstance {
 
   @Override
   protected void begins() {
-    object.begin(turn().live().name);
+    object.begin(objectName());
   }
 
   @Override
@@ -92,7 +92,7 @@ public final class StandIn extends OpaqueInstance {
 
   @Override
   protected void closed() {
-    if (turn().passed() == null || turn().live().whyEnded() instanceof ObjectGone) {
+    if (!isDurable() || whyEnded() instanceof ObjectGone) {
       object.forget();
     }
   }

@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
@@ -12,6 +12,7 @@ import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An instance of a plain class with a {@link StateForm}. After each operation that may have changed the instance, even
@@ -22,12 +23,13 @@ import java.util.stream.Stream;
  * it begins to serve. A state of an earlier version of the class is converted only when the object is called: until
  * then, a host that still has the earlier class can take over.
  */
-final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
-  sealed interface StateFact permits StateBecame {
+@ApiStatus.Internal
+public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
+  public sealed interface StateFact permits StateBecame {
   }
 
   /** @param version the {@code StateVersion} of the class that had the state */
-  record StateBecame(long version, DictValue state) implements StateFact {
+  public record StateBecame(long version, DictValue state) implements StateFact {
   }
 
   /**
@@ -74,7 +76,7 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
     if (kept == null) {
       commit(new StateBecame(form.version(), known.parts())); // a later version of the class may start with another
     } else if (kept.version() >= form.version() && onWorker) {
-      turn().live().host.runOnWorker(this::takeOver);
+      host().runOnWorker(this::takeOver);
     } else if (kept.version() >= form.version()) {
       takeOver();
     }
@@ -85,17 +87,16 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
     if (!lacksState) {
       return null;
     }
-    LiveObject live = turn().live();
     try {
       restore(kept.version(), kept.state());
       isConverted = kept.version() != form.version();
       known = form.requireStorable(read());
     } catch (HoldfastException unfit) {
-      live.host.stateIsUnfit(unfit.getMessage());
-      return new Unavailable("'" + live.name + "' cannot be used at this host: " + unfit.getMessage());
+      host().stateIsUnfit(unfit.getMessage());
+      return new Unavailable("'" + objectName() + "' cannot be used at this host: " + unfit.getMessage());
     }
     lacksState = false;
-    live.host.stateIsUnfit(null);
+    host().stateIsUnfit(null);
     return null;
   }
 
@@ -109,7 +110,7 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
   @Override
   protected void closed() {
     super.closed();
-    turn().live().host.stateIsUnfit(null);
+    host().stateIsUnfit(null);
   }
 
   // ---------------------------------------------------------------- operations
@@ -146,7 +147,7 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
     if (operation.reads()) {
       return super.ranLater(operation, later);
     }
-    return later.transform(done -> turn().live().host.runOnWorker(() -> look = look())
+    return later.transform(done -> host().runOnWorker(() -> look = look())
         .transform(looked -> done.succeeded() ? Future.succeededFuture((Object) done.result())
             : Future.failedFuture(done.cause())));
   }
@@ -159,9 +160,9 @@ final class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
     Look found = look == null ? look() : look;
     look = null;
     if (lost != null) {
-      throw turn().live().breakBecause("putting back", lost);
+      throw breakBecause("putting back", lost);
     }
-    turn().current().markFacts(); // a repeat must not run it again: it may have effects outside its state
+    running().markFacts(); // a repeat must not run it again: it may have effects outside its state
     if (found.changed() != null) {
       commit(new StateBecame(form.version(), found.changed()));
     }

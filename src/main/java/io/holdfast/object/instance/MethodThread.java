@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.model.plain.PlainMethod;
 
@@ -8,7 +8,7 @@ enum MethodThread {
   EVENT_LOOP,
   /** A worker of Vert.x. The call keeps the object's turn until the method returns. */
   WORKER,
-  /** A thread for this call alone, on which it may wait for another caller: see {@link MethodThreads}. */
+  /** A thread for this call alone, on which it may wait for another caller: see {@code MethodThreads}. */
   OWN;
 
   /**

@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
@@ -8,11 +8,16 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.object.MethodThreads;
+import io.holdfast.object.ObjectEnvironment;
+import io.holdfast.object.OperationContext;
+import io.holdfast.object.UserObject;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +27,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param <F> the type of those facts
  */
-abstract class PlainObject<F> extends UserObject<F> {
+@ApiStatus.Internal
+public abstract class PlainObject<F> extends UserObject<F> {
   private static final Logger log = LoggerFactory.getLogger(PlainObject.class);
 
   final Object instance;
@@ -36,8 +42,13 @@ abstract class PlainObject<F> extends UserObject<F> {
   }
 
   /** @param state the state form of the instance's class; null if it has none */
-  static PlainObject<?> of(Object instance, StateModel state) {
+  public static PlainObject<?> of(Object instance, StateModel state) {
     return state == null ? new OpaqueInstance(instance) : new DescribedInstance(instance, state);
+  }
+
+  /** Its deployment has a threading model other than the event loop. */
+  public void runOnWorkers() {
+    onWorker = true;
   }
 
   @Override
@@ -46,7 +57,7 @@ abstract class PlainObject<F> extends UserObject<F> {
   }
 
   private Object perform(OperationModel operation, Arguments arguments, Call call) throws Throwable {
-    ObjectEnvironment host = turn().live().host;
+    ObjectEnvironment host = host();
     PlainMethod method = operation.plain();
     MethodThread thread = threadOf(method, host);
     if (thread == null) {
@@ -85,7 +96,7 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   private MethodThreads ownThreads() {
     if (threads == null) {
-      threads = new MethodThreads(turn().live().name, instance, turn().live().host, turn().turns());
+      threads = newThreads(instance);
       tellsUse();
     }
     return threads;
@@ -112,7 +123,7 @@ abstract class PlainObject<F> extends UserObject<F> {
   private Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
     Runnable leave = operationContext().enter();
     try {
-      turn().live().requireAlive();
+      requireAlive();
       Object result = perform(operation, arguments, call);
       return result instanceof Future<?> later ? later.map(value -> value) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
@@ -123,7 +134,7 @@ abstract class PlainObject<F> extends UserObject<F> {
   }
 
   @Override
-  MethodThreads threads() {
+  protected MethodThreads threads() {
     return threads;
   }
 
@@ -159,10 +170,10 @@ abstract class PlainObject<F> extends UserObject<F> {
   @Override
   protected void closed() {
     if (instance instanceof AutoCloseable resource) {
-      turn().live().host.runOnWorker(() -> {
+      host().runOnWorker(() -> {
         resource.close();
         return null;
-      }).onFailure(e -> log.warn("closing {} failed: {}", turn().live().name, e.toString()));
+      }).onFailure(e -> log.warn("closing {} failed: {}", objectName(), e.toString()));
     }
   }
 }

@@ -1,12 +1,14 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** An instance of a plain class without a state form. It lives in memory only. */
-class OpaqueInstance extends PlainObject<OpaqueInstance.OpaqueFact> {
-  sealed interface OpaqueFact permits Changed {
+@ApiStatus.Internal
+public class OpaqueInstance extends PlainObject<OpaqueInstance.OpaqueFact> {
+  public sealed interface OpaqueFact permits Changed {
   }
 
   /** Records that an operation may have changed the instance. */

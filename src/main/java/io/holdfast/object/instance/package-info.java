@@ -1,0 +1,10 @@
+/**
+ * Shared objects whose state is an instance of a user's plain class. Start at {@code PlainObject}, which runs a method
+ * on its {@code MethodThread}. These classes reach their turn only through {@code UserObject}.
+ *
+ * <ul>
+ *   <li>{@code OpaqueInstance} has no state to store. {@code StandIn} is one whose instance is in a worker.
+ *   <li>{@code DescribedInstance} stores the whole state after each call.
+ * </ul>
+ */
+package io.holdfast.object.instance;
