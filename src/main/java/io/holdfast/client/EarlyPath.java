@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
+import io.holdfast.host.VertxHost;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
@@ -33,7 +34,7 @@ final class EarlyPath implements CallPath {
 
   /** Completes when the cluster serves, or is found to have no host, because the caller may be about to start one. */
   static Future<CallPath> connect(Vertx vertx) {
-    ClientHost awaited = ClientHost.await(vertx);
+    ClientHost awaited = VertxHost.of(vertx).await();
     ContextInternal caller = ContextInternal.current();
     Promise<CallPath> connected = caller != null && caller.owner() == vertx ? caller.promise() : Promise.promise();
     awaited.searched().<CallPath>compose(over -> awaited.serving().isComplete() ? awaited.serving().map(LocalPath::new)

@@ -1,9 +1,9 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.VertxHost;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
@@ -32,8 +32,8 @@ final class LocalPath implements CallPath, Session.Attachment {
   /** Uses the host of the Vert.x instance, and starts one if there is none. */
   static Future<CallPath> connect(Vertx vertx) {
     Optional<Host> there = Host.of(vertx);
-    if (there.isPresent() && ClientHost.isAwaited(vertx)) {
-      return Future.succeededFuture(new EarlyPath(ClientHost.await(vertx).serving()));
+    if (there.isPresent() && VertxHost.of(vertx).isAwaited()) {
+      return Future.succeededFuture(new EarlyPath(VertxHost.of(vertx).await().serving()));
     } else if (there.isEmpty() && vertx.isClustered() && !((VertxInternal) vertx).closeFuture().isClosed()) {
       return EarlyPath.connect(vertx);
     }

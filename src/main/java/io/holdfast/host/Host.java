@@ -78,7 +78,6 @@ import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.nio.file.Path;
@@ -113,7 +112,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Host implements Shareable {
   private static final Logger log = LoggerFactory.getLogger(Host.class);
-  private static final String SHARED_MAP = "io.holdfast.host";
   /** The share of the maximum heap above which objects may not grow. */
   private static final int HEAP_PERCENT = 90;
   /** Of the most objects: with more than that it is time to drop what can be spared. */
@@ -365,10 +363,7 @@ public final class Host implements Shareable {
    */
   public static Future<Host> start(Vertx vertx, HostOptions options) {
     HostOptions own = new HostOptions(options);
-    Supplier<Future<Host>> start = () -> start(vertx, own, host -> host.sayIfItWaits(() -> { }));
-    ContextInternal caller = ClientHost.isAwaited(vertx) || ClientHost.running(vertx).isPresent()
-        ? (ContextInternal) vertx.getOrCreateContext() : VerticleHosts.current(vertx);
-    return caller == null ? start.get() : VerticleHosts.start(caller, own, start);
+    return VertxHost.of(vertx).start(own, () -> start(vertx, own, host -> host.sayIfItWaits(() -> { })));
   }
 
   void sayIfItWaits(Runnable withoutHosts) {
@@ -446,7 +441,7 @@ public final class Host implements Shareable {
 
   private Future<Host> begin() {
     ((VertxInternal) vertx).addCloseHook(closeHook);
-    if (vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).putIfAbsent(SHARED_MAP, this) != null) {
+    if (!VertxHost.of(vertx).enter(this)) {
       throw new IllegalStateException("this Vert.x instance has a host already; Host.of(vertx) returns it");
     }
     Future<Void> started;
@@ -465,7 +460,7 @@ public final class Host implements Shareable {
 
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */
   public static Optional<Host> of(Vertx vertx) {
-    return Optional.ofNullable(vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).get(SHARED_MAP));
+    return VertxHost.of(vertx).host();
   }
 
   /** Watches whether the data of the start fits into the heap. */
@@ -977,7 +972,7 @@ public final class Host implements Shareable {
   }
 
   private Future<Void> end() {
-    vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
+    VertxHost.of(vertx).leave(this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
     return new StopSteps()
         .runEach(chores, Clock.Timer::stop)

@@ -53,7 +53,7 @@ final class VerticleObjects {
 
   /** @param make deploys the object; fails if the name is taken */
   Future<Created> deploy(String name, Class<?> type, Supplier<Future<Created>> make) {
-    ContextInternal verticle = VerticleHosts.current(vertx);
+    ContextInternal verticle = VertxHost.of(vertx).currentVerticle();
     if (verticle == null) {
       return make.get();
     }

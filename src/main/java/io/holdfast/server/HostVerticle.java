@@ -1,10 +1,12 @@
 package io.holdfast.server;
 
 import io.holdfast.host.Host;
+import io.holdfast.host.VertxHost;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonObject;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -43,12 +45,16 @@ public final class HostVerticle implements Deployable {
   /** Fails with the message of {@code holdfast serve} if a setting is wrong, after it has closed what it had opened. */
   @Override
   public Future<?> deploy(Context context) {
-    return HostDeployments.of(context.owner()).add(context, () -> server.apply(context));
+    JsonObject config = EmbeddingProgram.configOf(context);
+    return VertxHost.of(context.owner()).share(context, config, previous -> {
+      Server own = server.apply(context);
+      return new VertxHost.Served(config, own.start(context, previous), own::stop);
+    });
   }
 
   @Override
   public Future<?> undeploy(Context context) {
-    Future<?> stopped = HostDeployments.of(context.owner()).remove(context);
+    Future<?> stopped = VertxHost.of(context.owner()).release(context);
     // A closing Vert.x waits for the host anyway, and the host waits for the parent of this verticle.
     return ((VertxInternal) context.owner()).closeFuture().isClosed() ? Future.succeededFuture() : stopped;
   }

@@ -1,11 +1,10 @@
 package io.holdfast.server;
 
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
-import io.holdfast.host.VerticleHosts;
+import io.holdfast.host.VertxHost;
 import io.holdfast.host.network.CoreThread;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.server.settings.ClusterSettings;
@@ -87,9 +86,9 @@ public final class Server {
     if (!vertx.closeFuture().add(closeHook)) {
       stop();
     }
-    Future<?> turn = VerticleHosts.takeTurn(vertx, started.future().recover(failed -> stopped.future()));
+    Future<?> turn = VertxHost.of(vertx).takeTurn(started.future().recover(failed -> stopped.future()));
     List<Supplier<Future<?>>> steps = List.of(
-        () -> ClientHost.makeWay(vertx).onSuccess(inUse -> ofClients = inUse.orElse(null)),
+        () -> VertxHost.of(vertx).makeWay().onSuccess(inUse -> ofClients = inUse.orElse(null)),
         this::open,
         () -> deployActors(new DeploymentOptions().setConfig(verticle.config()).setClassLoader(loader)),
         () -> ofClients != null ? takeOver() : platform().compose(this::startHost),
