@@ -2,8 +2,10 @@
 import asyncio
 import dataclasses
 import datetime
+import json
 import unittest
-from typing import Any, Dict, List, Optional
+import warnings
+from typing import Any, Dict, List, Optional, Union
 
 import holdfast
 from holdfast.searches import Page
@@ -40,6 +42,14 @@ def found(kind: Any) -> Any:
                                          "state": {**JSON, "free_on": datetime.date(2027, 1, 2)}})
 
 
+def model_of(annotation: Any, value: Any, **config: Any) -> Any:
+    import pydantic
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", DeprecationWarning)  # of json_encoders
+        settings: Any = {"arbitrary_types_allowed": True, **config}
+        return pydantic.create_model("Answer", __config__=settings, part=(annotation, ...))(part=value)
+
+
 async def get(path: str, result: Any, annotation: Any) -> Any:
     import fastapi
     import httpx
@@ -71,6 +81,45 @@ class WebStatesTest(unittest.TestCase):
 
         room = found(Room).state
         self.assertEqual({"room": room, "other": room}, Booking(room=room, other=room).model_dump())
+
+    def test_the_encoders_of_a_model_win(self) -> None:
+        for kind in Room, Suite:
+            one, pair = found(kind), holdfast.ActorState[kind]
+            for annotation, value, encoded, expected in (
+                    (kind, one.state, kind, "own"), (kind, one.state, holdfast.Actor, "own"),
+                    (List[Optional[kind]], [one.state], kind, ["own"]), (Union[int, kind], one.state, kind, "own"),
+                    (holdfast.ActorState, one, holdfast.ActorState, "own"), (pair, one, pair, "own"),
+                    (pair, one, kind, ["1", "own"])):
+                with self.subTest(annotation=annotation, encoded=encoded):
+                    model = model_of(annotation, value, json_encoders={encoded: lambda _: "own"})
+                    self.assertEqual({"part": expected}, json.loads(model.model_dump_json()))
+        of_attribute = model_of(Room, found(Room).state, json_encoders={Floor: lambda _: "own"})
+        self.assertEqual({"part": {**JSON, "floor": "own"}}, of_attribute.model_dump(mode="json"))
+
+    def test_a_fallback_wins_unless_it_refuses_the_class(self) -> None:
+        import pydantic_core
+
+        def refuse(value: Any) -> Any:
+            if isinstance(value, Floor):
+                return vars(value)
+            raise TypeError(type(value))
+
+        one = found(Room)
+        for annotation, value, around in (
+                (Room, one.state, lambda it: it), (Any, one.state, lambda it: it), (list, [one.state], lambda it: [it]),
+                (Union[Room, List[Room]], [one.state], lambda it: [it]),
+                (holdfast.ActorState[Room], one, lambda it: ["1", it])):
+            model = model_of(annotation, value)
+            for fallback, expected in (lambda _: {"id": 7}, {"id": 7}), (lambda _: None, None), (refuse, JSON):
+                with self.subTest(annotation=annotation, expected=expected):
+                    self.assertEqual({"part": around(expected)}, json.loads(model.model_dump_json(fallback=fallback)))
+                    self.assertEqual(around(expected), pydantic_core.to_jsonable_python(value, fallback=fallback))
+        for annotation in Room, Any:
+            model = model_of(annotation, one.state)
+            self.assertEqual({"part": "own"}, model.model_dump(fallback=lambda _: "own"))
+            self.assertRaisesRegex(ValueError, "ZeroDivision", model.model_dump_json, fallback=lambda _: 1 / 0)
+            self.assertRaisesRegex(ValueError, "ZeroDivision", model.model_dump_json, fallback=lambda _: model_of(
+                int, 0, json_encoders={int: lambda number: 1 / number}))
 
     def test_the_hook_of_another_base_class_wins(self) -> None:
         import pydantic
