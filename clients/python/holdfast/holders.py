@@ -6,13 +6,14 @@ import itertools
 import os
 import threading
 from dataclasses import dataclass
-from types import FrameType
+from types import CodeType, FrameType
 from typing import Any, Dict, Iterator, List, Optional, Tuple
 
 from .callers import Caller
 
 LockId = Tuple[Any, str]  # a connection, and the prefix of the lock's calls
 Counts = Dict[Tuple[LockId, str, str], int]  # by the lock, the holder's name, and the operation that releases it
+Place = Tuple[int, CodeType]  # tells a running frame from all others, without keeping its variables
 MOST_LOOSE = 1_000  # claims of no open block. Nobody may ever release them, so the oldest are forgotten
 
 _numbers = itertools.count(1)
@@ -31,7 +32,7 @@ class Claim:
     caller: Caller
     is_usual: bool = False  # whether the caller would get this name without any claim
     ends_with: str = ""  # the operation that ends its block; empty if it has none
-    frame: Optional[FrameType] = None  # that has entered its block
+    place: Optional[Place] = None  # of the frame that has entered its block
     times: int = 1  # a loop may acquire permits that others release
 
     @property
@@ -106,10 +107,10 @@ class Holder:
         """The code that it runs now."""
         raise NotImplementedError
 
-    def claim(self, lock: LockId, op: str) -> Claim:
+    def claim(self, lock: LockId, op: str, may_inherit: bool = True) -> Claim:
         """For a call of this operation by the running code."""
         caller, claims = self.caller(), _of(lock)
-        own = _continued(caller, claims)
+        own = _continued(caller, claims, may_inherit)
         if own is not None:
             return Claim(lock, own.name, own.counts, caller)
         if op.startswith(("acquire", "lease", "token")) and any(each.name == self.name for each in claims):
@@ -119,22 +120,23 @@ class Holder:
     def entering(self, lock: LockId, releasing: str, frame: Optional[FrameType]) -> Claim:
         """For the block that this frame begins."""
         claim = self.claim(lock, "acquire")
-        claim.ends_with, claim.frame = releasing, frame
+        claim.ends_with, claim.place = releasing, _place(frame)
         return claim
 
     def leaving(self, lock: LockId, releasing: str, frame: Optional[FrameType]) -> Claim:
         """For the block that this frame ends. Python does not say which that is, but a `with` statement begins and ends
         in one frame. An ExitStack, or a class around the lock, has begun it in a method with a name like __enter__."""
         with _guard:
-            blocks = [each for each in _of(lock) if each.ends_with == releasing and each.frame is not None]
-            found = next((each for each in blocks if each.frame is frame), None) or _continued(self.caller(), blocks)
+            blocks = [each for each in _of(lock) if each.ends_with == releasing and each.place is not None]
+            place = _place(frame)
+            found = next((each for each in blocks if each.place == place), None) or _continued(self.caller(), blocks)
             if found is None:
                 claim = self.claim(lock, releasing)
                 if (lock, claim.name, releasing) in claim.counts:  # acquire() has begun it
                     return claim
                 found = max(filter(Claim.is_open_block, blocks), default=claim,
-                            key=lambda each: each.frame is not None and "enter" in each.frame.f_code.co_name)
-            found.frame = None  # so that nobody else ends it, too
+                            key=lambda each: each.place is not None and "enter" in each.place[1].co_name)
+            found.place = None  # so that nobody else ends it, too
             return found
 
     def left_behind(self) -> Iterator[Tuple[Any, str, str, str, int]]:
@@ -145,15 +147,20 @@ class Holder:
                 yield (*lock, op, '","args":[],"holder":"%s"' % name, count)
 
 
+def _place(frame: Optional[FrameType]) -> Optional[Place]:
+    return None if frame is None else (id(frame), frame.f_code)
+
+
 def _of(lock: LockId) -> List[Claim]:
     """A copy, the latest first."""
     return _claims.get(lock, [])[::-1]
 
 
-def _continued(caller: Caller, claims: List[Claim]) -> Optional[Claim]:
+def _continued(caller: Caller, claims: List[Claim], may_inherit: bool = True) -> Optional[Claim]:
     """A generator's own claim comes before that of the thread on which it runs now."""
     own = [each for each in claims if caller.continues(each.caller)]
-    return max(own, key=lambda each: caller.resumes(each.caller), default=None)
+    inherited = (each for each in claims if may_inherit and caller.inherits(each.caller))
+    return max(own, key=lambda each: caller.resumes(each.caller), default=None) or next(inherited, None)
 
 
 def _in_child() -> None:

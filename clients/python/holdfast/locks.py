@@ -186,6 +186,10 @@ class Semaphore(_Held, operations.SemaphoreOperations, natives.Semaphore):
 
     __slots__ = ()
 
+    def _claim(self, op: str) -> Claim:
+        """The host merges the leases of one holder, but those of two jobs must expire separately."""
+        return _threads.mine.claim((self._line, self._prefix), op, may_inherit=op != "lease")
+
     def _acquiring(self, wait: Optional[int]) -> Tuple[Any, ...]:
         return "acquire", 1, wait
 

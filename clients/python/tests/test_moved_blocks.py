@@ -2,9 +2,11 @@
 import asyncio
 import contextlib
 import itertools
+import sys
 import threading
 import unittest
 import uuid
+import weakref
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, AsyncIterator, Callable, Dict, Iterator, Tuple
 from unittest import mock
@@ -49,6 +51,43 @@ def by_hand(lock: Any) -> Iterator[None]:
     lock.acquire()
     yield
     lock.release()
+
+
+def in_stack(stack: contextlib.ExitStack, lock: Any) -> None:
+    stack.enter_context(lock)
+
+
+def entered(stack: contextlib.ExitStack, lock: Any) -> None:
+    lock.__enter__()
+    stack.push(lock)
+
+
+def as_hold(stack: contextlib.ExitStack, lock: Any) -> None:
+    stack.enter_context(lock.lease(600))
+
+
+def acquired(stack: contextlib.ExitStack, lock: Any) -> None:
+    all(each.acquire() for each in [lock])  # in a generator that is over before the lock is released
+    stack.callback(lock.release)
+
+
+BEGINNINGS = in_stack, entered, as_hold, acquired
+
+
+class Guard:
+    """Has a lock for as long as it lives."""
+
+    def __init__(self, begin: Any, lock: Any) -> None:
+        self.stack = contextlib.ExitStack()
+        begin(self.stack, lock)
+
+    def __del__(self) -> None:
+        self.stack.close()
+
+
+def guarded(begin: Any, lock: Any) -> Iterator[Guard]:
+    guard = Guard(begin, lock)
+    yield guard
 
 
 def is_free(lock: Any) -> bool:
@@ -125,11 +164,82 @@ class ThreadsTest(unittest.TestCase):
         use()
         self.pool.submit(use).result()
 
-    def test_the_jobs_of_a_single_thread_share_its_locks(self) -> None:
+    def test_an_object_that_nobody_refers_to_ends_its_block(self) -> None:
+        for kind, begin, make in itertools.product(KINDS, BEGINNINGS, (Guard, lambda *args: list(guarded(*args)))):
+            with self.subTest(kind=kind, begin=begin.__name__, make=make.__name__):
+                lock, rival = locks(self.m, kind)
+                guard = make(begin, lock)
+                self.assertFalse(elsewhere(is_free, rival))
+                del guard
+                self.assertTrue(elsewhere(is_free, rival))
+
+    def test_a_tracer_changes_nothing(self) -> None:
+        def trace(*event: Any) -> Any:
+            return trace
+
+        self.addCleanup(sys.settrace, sys.gettrace())
+        self.pool.submit(sys.settrace, trace).result()
+        sys.settrace(trace)
+        self.test_an_object_that_nobody_refers_to_ends_its_block()
+        self.test_a_generator_releases_on_another_thread_and_excludes_the_next_job_of_its_first()
+
+    def test_a_generator_can_drop_its_guard(self) -> None:
+        lock, rival = locks(self.m, "Lock")
+
+        def steps() -> Iterator[bool]:
+            guard = Guard(in_stack, lock)
+            yield is_free(rival)
+            del guard
+            yield elsewhere(is_free, rival)
+        self.assertEqual([False, True], list(steps()))
+
+    def test_a_generator_does_not_inherit_the_lock_of_one_that_has_ended(self) -> None:
         lock, _ = locks(self.m, "RLock")
-        with ThreadPoolExecutor(1) as thread:
-            thread.submit(lock.__enter__)
-            self.assertTrue(thread.submit(is_free, lock).result())
+
+        def attempt() -> Iterator[bool]:
+            yield lock.acquire(timeout=0)
+        self.assertEqual([True], list(attempt()))
+        for _ in range(10):  # its frame may get the same address
+            self.assertEqual([False], self.pool.submit(list, attempt()).result())
+
+    def test_the_jobs_of_a_thread_share_its_locks(self) -> None:
+        def owns(lock: Any, kind: str) -> bool:
+            return lock.held() is not None and (kind not in ("RLock", "Condition", "read", "write") or is_free(lock))
+
+        with ThreadPoolExecutor(1) as single:
+            for kind, begin, pool in itertools.product(KINDS, BEGINNINGS, (self.pool, single)):
+                with self.subTest(kind=kind, begin=begin.__name__, is_single=pool is single):
+                    (lock, rival), stack = locks(self.m, kind), contextlib.ExitStack()
+                    pool.submit(begin, stack, lock).result()
+                    self.assertTrue(pool.submit(owns, lock, kind).result())
+                    pool.submit(stack.close).result()
+                    self.assertTrue(is_free(rival))
+
+    def test_the_jobs_of_different_tasks_share_no_block(self) -> None:
+        async def excludes(run: Any, begin: Any, pool: ThreadPoolExecutor) -> bool:
+            asyncio.get_running_loop().set_default_executor(pool)
+            (lock, _), over = locks(self.m, "RLock"), threading.Event()
+            pool.submit(over.wait)
+            with contextlib.ExitStack() as stack:
+                stack.callback(over.set)
+                await run(begin, stack, lock)
+                return not await run(is_free, lock)
+
+        def in_default_executor(*call: Any) -> Any:
+            return asyncio.get_running_loop().run_in_executor(None, *call)
+
+        for begin in in_stack, entered, as_hold:
+            for run, prefix in (asyncio.to_thread, ""), (in_default_executor, "asyncio"):
+                with self.subTest(begin=begin.__name__, run=run.__name__):
+                    self.assertTrue(asyncio.run(excludes(run, begin, ThreadPoolExecutor(2, prefix))))
+
+    def test_the_next_job_of_a_thread_gets_a_hold_of_its_own(self) -> None:
+        permits = self.m.named("moved-%s" % uuid.uuid4()).Semaphore(2)
+        first, second = (self.pool.submit(permits.lease).result() for _ in range(2))
+        self.assertNotEqual(first.token, second.token)
+        lock, _ = locks(self.m, "Lock")
+        with self.pool.submit(lock.lease).result():
+            self.assertIsNone(self.pool.submit(lock.lease, timeout=0).result())
 
     def test_nobody_releases_the_block_of_another(self) -> None:
         lock, _ = locks(self.m, "Lock")
@@ -196,6 +306,21 @@ class TasksTest(unittest.IsolatedAsyncioTestCase):
                         self.assertFalse(await operation(rival, "acquire")(timeout=0))
                     await request.__aexit__(None, None, None)
                     self.assertTrue(await operation(rival, "acquire")(timeout=0))
+
+    async def test_an_open_block_keeps_no_variable_of_its_callers(self) -> None:
+        async def begin(stack: contextlib.AsyncExitStack, lock: Any, variable: Any) -> AsyncIterator[None]:
+            await stack.enter_async_context(lock)
+            yield
+
+        async with aio.Manager(HOST, KEY) as m:
+            for kind in KINDS:
+                with self.subTest(kind):
+                    async with contextlib.AsyncExitStack() as stack:
+                        variable = threading.Event()
+                        kept = weakref.ref(variable)
+                        async for _ in begin(stack, locks(m, kind)[0], variable):
+                            del variable
+                        self.assertIsNone(kept())
 
     async def test_a_hold_gives_back_all_its_permits(self) -> None:
         async with aio.Manager(HOST, KEY) as m:
