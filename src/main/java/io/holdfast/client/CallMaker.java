@@ -47,6 +47,7 @@ final class CallMaker {
   private final LostHolds lostHolds;
   private final GivenUpCalls givenUp = new GivenUpCalls();
   private final LateResults lateResults = new LateResults();
+  private final boolean withdraws = WaitRules.withdraws();
 
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
@@ -131,7 +132,12 @@ final class CallMaker {
     int wait = operation.waitParameter();
     boolean mayWait = wait < 0 ? Takings.of(operation) == null
         : !((Wait) arguments[wait]).isNone() || operation.name().equals("await"); // which waits for its lock, too
-    return CallFutures.EXTENSIBLE && terms.onContext() && (mayWait || path.repeats());
+    return withdraws && terms.onContext() && (mayWait || path.repeats());
+  }
+
+  /** False if this client lets all calls continue after the program has given them up. */
+  boolean withdraws() {
+    return withdraws;
   }
 
   /** Asks the host what this operation takes at the object. The question waits for no other call of the program. */

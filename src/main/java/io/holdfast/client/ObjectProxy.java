@@ -111,7 +111,7 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     }
     if (method.isDefault()) {
       if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")
-          && arguments[0] instanceof Supplier<?> predicate && hold != null && CallFutures.EXTENSIBLE) {
+          && arguments[0] instanceof Supplier<?> predicate && hold != null && calls.withdraws()) {
         // Its chain begins with the predicate's Future, which has to notice a timeout.
         arguments[0] = (Supplier<?>) () -> hold.predicate(() -> (Future<?>) predicate.get());
       }

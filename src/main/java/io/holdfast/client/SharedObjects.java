@@ -88,8 +88,9 @@ import org.jetbrains.annotations.ApiStatus;
  * Each proxy is a holder of its own: two proxies of one lock exclude each other. Threads that share a proxy
  * are one holder: a reentrant lock lets all of them in.
  *
- * <p><b>Giving up.</b> A {@code get} of a queue or an {@code acquire} takes nothing after its {@code timeout} or {@code
- * await} has given up. Other calls still run. For locks that belong to a thread, use {@link #blocking}.
+ * <p><b>Giving up.</b> To limit a {@code get} of a queue or an {@code acquire}, pass a {@code Wait}. The client also
+ * withdraws such a call after a {@code timeout} of its own Future, but does not see the timeouts of Kotlin or RxJava:
+ * the call then still takes its item or lock. For locks that belong to a thread, use {@link #blocking}.
  */
 public final class SharedObjects implements ProxiesWithOptions {
   /** The default deadline of a call in milliseconds, counted from the end of its own wait. */
@@ -480,7 +481,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   @SuppressWarnings("unchecked") // a call without a converter gives a Value
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
-    if (Takings.mayBeIn(operation) && CallFutures.EXTENSIBLE && terms.onContext()) {
+    if (Takings.mayBeIn(operation) && calls.withdraws() && terms.onContext()) {
       Future<?> taken = new TakingCall(calls, null, () -> calls.takingsAt(object, operation), -1, null, unnamed, terms,
           (none, its) -> send(CallTarget.of(object), operation, arguments, deadline, its)).begin();
       return (Future<Value>) taken;
