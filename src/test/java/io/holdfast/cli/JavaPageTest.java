@@ -26,6 +26,7 @@ class JavaPageTest {
       import io.holdfast.bridge.*;
       import io.holdfast.client.*;
       import io.holdfast.client.blocking.*;
+      import io.holdfast.error.HoldfastException.Empty;
       import io.holdfast.host.*;
       import io.holdfast.journal.*;
       import io.holdfast.model.*;

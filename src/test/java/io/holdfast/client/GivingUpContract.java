@@ -47,7 +47,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
-/** A wait that is given up takes nothing: each operation that takes, with each way to give up. A subclass is a path. */
+/** Each operation that takes, with each way to give up that the client can see. A subclass is a path. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class GivingUpContract {
   private static final long PATIENCE_MS = Long.getLong("holdfast.patience", 20_000);
