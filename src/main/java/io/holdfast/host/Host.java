@@ -26,6 +26,7 @@ import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.QuotaExchange;
+import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
@@ -140,6 +141,7 @@ public final class Host implements Shareable {
   private final ObjectService service;
   private final Directory directory;
   private final LocalObjects objects;
+  private final RecipeObjects recipeObjects;
   private final HostedActors actors;
   private final Runnable stopWatchingClasses;
   private final Ledgers ledgers;
@@ -171,9 +173,10 @@ public final class Host implements Shareable {
     this.options = options;
     journal = options.getJournal();
     clock = platform.clock();
+    Parts parts = new Parts(platform);
     directory = platform.network().<Directory>map(network -> new ClusterDirectory(network.nodeId(),
         journal instanceof ReplicatedLog log ? log : null, network.members(), network.transport(), clock, options,
-        new Parts(platform)))
+        parts))
         .orElseGet(() -> new LoneDirectory(journal.node().orElseGet(() -> UUID.randomUUID().toString()),
             this::hasEntrances, clock));
     heap = HeapGuard.ofThisHeap(HEAP_PERCENT, platform.usedHeap(), clock::nowMs, this::collectGarbage);
@@ -218,7 +221,9 @@ public final class Host implements Shareable {
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
-    service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock);
+    recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, parts);
+    service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock,
+        recipeObjects);
     SearchService searches = new SearchService(actors, directory, clock);
     StateService states = new StateService(actors, directory, searches);
     ClusterService ofCluster = new ClusterService(directory, overview,
@@ -241,8 +246,8 @@ public final class Host implements Shareable {
         clock.every(History.SAMPLE_EVERY_MS, overview::sample), () -> idleChore.stop());
   }
 
-  /** This host, as the core of its cluster sees it. */
-  private final class Parts implements LocalParts {
+  /** This host, as the core of its cluster and its standing objects see it. */
+  private final class Parts implements LocalParts, RecipeObjects.HostSide {
     private final Platform platform;
 
     Parts(Platform platform) {
@@ -267,6 +272,26 @@ public final class Host implements Shareable {
     @Override
     public HostedActors actors() {
       return actors;
+    }
+
+    @Override
+    public RecipeObjects recipeObjects() {
+      return recipeObjects;
+    }
+
+    @Override
+    public boolean isDurable() {
+      return journal.durable();
+    }
+
+    @Override
+    public boolean hasChosenMemory() {
+      return options.hasChosenJournal();
+    }
+
+    @Override
+    public boolean isCallsOnly() {
+      return options.isCallsOnly();
     }
 
     @Override
@@ -312,6 +337,7 @@ public final class Host implements Shareable {
     actors.schemas().look();
     actors.migrations().look();
     actors.pauses().poll();
+    recipeObjects.poll();
     standing.poll();
     certificates.poll();
     rates.measure(clock.nowMs());
@@ -397,7 +423,7 @@ public final class Host implements Shareable {
       idleChore.stop();
       idleChore = dropIdleRegularly();
       return null;
-    }).compose(adopted -> address.openToOtherNodes()).map(this);
+    }).compose(adopted -> address.openToOtherNodes()).onSuccess(open -> recipeObjects.open()).map(this);
   }
 
   /** This host for another verticle, as soon as it has started. */
@@ -444,6 +470,7 @@ public final class Host implements Shareable {
     if (!VertxHost.of(vertx).enter(this)) {
       throw new IllegalStateException("this Vert.x instance has a host already; Host.of(vertx) returns it");
     }
+    types.recipes().attach(recipeObjects);
     Future<Void> started;
     if (directory instanceof ClusterDirectory cluster) {
       objects.serve(); // objects in memory; the owner has the others
@@ -455,7 +482,12 @@ public final class Host implements Shareable {
     }
     return partitions.heap().watch(started.compose(connected -> address.open()).onSuccess(joined::tryComplete)
             .compose(open -> directory.ready()))
-        .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open()).map(this);
+        .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open())
+        .onSuccess(open -> {
+          if (VertxHost.of(vertx).ofClients().isEmpty()) { // the program may yet start a host in place of that one
+            recipeObjects.open();
+          }
+        }).map(this);
   }
 
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */
@@ -724,7 +756,8 @@ public final class Host implements Shareable {
   @ApiStatus.Internal
   public Optional<TypeModel> operationsOf(String object, String type) {
     ObjectVerticle running = objects.running(object);
-    TypeModel ofActor = type.equals(ActorNames.type(object)) ? actors.classes().model(type) : null;
+    TypeModel ofActor = type.equals(ActorNames.type(object)) ? actors.classes().model(type)
+        : service.modelOfRecipe(object);
     return Optional.ofNullable(running != null ? running.runtime().type().model()
         : ofActor != null ? ofActor : service.model(type));
   }
@@ -824,8 +857,8 @@ public final class Host implements Shareable {
    * method may return a {@code Future}; the next operation starts when it completes.
    *
    * <p>The object lives in memory, even if the host has a durable journal, and clients cannot make others like it. If
-   * they should, or if the state should be durable, register the class instead ({@link HostOptions#addType}, {@link
-   * ObjectType#ofPlainClass}) and call {@link #create}. Verticles share it as in {@link #deploy}.
+   * they should, register the class instead ({@link HostOptions#addType}, {@link ObjectType#ofPlainClass}). If it
+   * should outlive its node, use {@link SharedVerticle#durable}. Verticles share it as in {@link #deploy}.
    *
    * @param exposed the Java names of the methods to expose; if none are given, all public methods
    * @return fails with {@code WrongType} if the name is taken
@@ -836,16 +869,19 @@ public final class Host implements Shareable {
 
   Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed,
       Supplier<SharedObject<?>> factory) {
-    String simpleName = instance.getClass().getSimpleName(); // an anonymous class has none
-    String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
-    ObjectType type = BuiltInTypes.withDistinctName(typeName,
+    ObjectType type = BuiltInTypes.withDistinctName(typeNameOf(instance.getClass()),
         distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed)));
     return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory).onSuccess(made -> {
       if (instance instanceof StateForm) {
         log.warn("'{}' is not stored, although its class implements StateForm: an instance that you deploy lives only "
-            + "in memory. To store it, register the class and call Host.create", name);
+            + "in memory. To store it, deploy SharedVerticle.durable(\"{}\", {}.class, factory) on every node", name,
+            name, instance.getClass().getSimpleName());
       }
     }));
+  }
+
+  static String typeNameOf(Class<?> plain) {
+    return plain.getSimpleName().isEmpty() ? "plain" : Names.snakeCase(plain.getSimpleName()); // or it is anonymous
   }
 
   /**
@@ -962,7 +998,8 @@ public final class Host implements Shareable {
   /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */
   @ApiStatus.Internal
   public Future<Void> handOverInTime() {
-    return router.isClosed() ? Future.succeededFuture() : clock.atMost(LONGEST_HAND_OVER_MS, handOver());
+    return router.isClosed() ? Future.succeededFuture()
+        : clock.atMost(LONGEST_HAND_OVER_MS, Future.join(recipeObjects.leave(), handOver()));
   }
 
   /** Leaves it to the caller to stop this host when Vert.x closes, so that its listeners can stop first. */
@@ -987,6 +1024,7 @@ public final class Host implements Shareable {
         .await(journal::close)
         .await(directory::close)
         .await(partitions::close)
+        .run(() -> types.recipes().detach(recipeObjects))
         .run(this::ignoreCloseOfVertx)
         .done().onFailure(e -> log.warn("A step of the host's stop has failed; all other steps were taken: {}",
             e.toString())).otherwiseEmpty();

@@ -10,6 +10,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.object.Clock;
+import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -35,7 +36,7 @@ final class HostStart {
       return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
           + "DiskJournal would belong to it alone; deploy a HostVerticle, which opens one from its config"));
     }
-    return offEventLoop(vertx, () -> read(options));
+    return offEventLoop(vertx, () -> read(options, VertxHost.of(vertx).recipes()));
   }
 
   private static <T> Future<T> offEventLoop(Vertx vertx, Callable<T> task) {
@@ -50,11 +51,11 @@ final class HostStart {
   }
 
   /** Does what takes long: reads the declarations of all types, then opens the journal. */
-  private static KnownTypes read(HostOptions options) throws IllegalAccessException {
+  private static KnownTypes read(HostOptions options, Recipes recipes) throws IllegalAccessException {
     RecordForm.configured(); // refuses an invalid setting before any call depends on it
     MethodHandles.lookup().ensureInitialized(HostService.class);
     MethodHandles.lookup().ensureInitialized(StandIns.class);
-    KnownTypes types = new KnownTypes(options.getTypes());
+    KnownTypes types = new KnownTypes(options.getTypes(), recipes);
     if (options.getData() != null) {
       Path directory = options.getData().resolve("journal");
       options.setJournal(DiskJournal.open(new JournalOptions(directory),

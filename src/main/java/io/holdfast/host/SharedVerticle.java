@@ -2,35 +2,117 @@ package io.holdfast.host;
 
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.instance.Recipe;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One shared object as something that Vert.x deploys. While it is deployed, all clients find it by its name, and every
  * node with Holdfast at the address {@code holdfast.object.NAME}. Immutable.
  *
  * <pre>{@code
- * vertx.deployVerticle(SharedVerticle.of("hall", ThermostatObject.class, () -> new ThermostatObject(21)))
- *     .compose(id -> vertx.undeploy(id));
- * vertx.deployVerticle(SharedVerticle.ofPlain("bob", new Employee()));
+ * // the same lines on every node
+ * vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new));
+ * vertx.deployVerticle(SharedVerticle.singleton("prices", PriceFeed.class, () -> new PriceFeed(vertx)));
+ * // on one node
+ * vertx.deployVerticle(SharedVerticle.ofPlain("sensor", new Thermometer()));
  * }</pre>
  *
- * <p>The object lives in memory, and ends when it is undeployed. It uses the {@link Host} of the Vert.x instance. If
- * there is none, it starts one with the default options.
+ * <p>A {@link #durable} object and a {@link #singleton} are active on one node, and another takes over. They can be
+ * deployed before the host, and start none. The object of {@link #ofPlain} and {@link #of} lives in the memory of its
+ * node, and ends when it is undeployed. If the Vert.x instance has no {@link Host}, these two start one with the
+ * default options.
  *
- * <p>Its code has the id, config, class loader and worker pool of the deployment, and its timers end with the object.
+ * <p>Its code has the id, config, class loader and worker pool of the deployment, and its timers end with the instance.
  * The methods of a plain class follow the threading model. A declared type never blocks, and stays on an event loop.
  */
 public final class SharedVerticle implements Deployable {
   private final String name;
-  private final BiFunction<Host, Context, Future<?>> deployment;
+  private final BiFunction<Host, Context, Future<?>> deployment; // null if there is a recipe
+  private final Recipe recipe;
 
   private SharedVerticle(String name, BiFunction<Host, Context, Future<?>> deployment) {
     this.name = name;
     this.deployment = deployment;
+    recipe = null;
+  }
+
+  private SharedVerticle(Recipe recipe) {
+    name = recipe.name();
+    deployment = null;
+    this.recipe = recipe;
+  }
+
+  /**
+   * An object whose fields are stored after each call, before the answer. Deploy it on every node. When its node is
+   * lost, another one calls the factory, and gives the new instance the stored fields. Undeploying keeps them.
+   *
+   * <p>Transient fields, and dependencies such as loggers, locks and clients, come from the factory. A class that
+   * implements {@code StateForm} stores that instead of its fields. A state may have 1 MiB as JSON.
+   *
+   * @param type has the methods that callers can use
+   * @param factory makes a new instance each time, and only on the active node. It runs where the methods run
+   * @param exposed the Java names of the methods to expose; if none are given, all public methods
+   */
+  public static <T> SharedVerticle durable(String name, Class<T> type, Supplier<? extends T> factory,
+      String... exposed) {
+    return standing(name, type, factory, true, exposed);
+  }
+
+  /**
+   * An object that starts afresh on another node when its own is lost, such as a service that holds connections. Deploy
+   * it on every node. A class that implements {@code StateForm} keeps its state. An instance that loses its place is
+   * closed if it is {@link AutoCloseable}. The parameters are those of {@link #durable}.
+   */
+  public static <T> SharedVerticle singleton(String name, Class<T> type, Supplier<? extends T> factory,
+      String... exposed) {
+    return standing(name, type, factory, false, exposed);
+  }
+
+  private static SharedVerticle standing(String name, Class<?> type, Supplier<?> factory, boolean storesFields,
+      String[] exposed) {
+    return new SharedVerticle(new Recipe(Objects.requireNonNull(name, "name"), Objects.requireNonNull(type, "type"),
+        Objects.requireNonNull(factory, "factory"), storesFields, with(Set.of(), exposed), Set.of(), Set.of()));
+  }
+
+  /**
+   * Returns a durable object or singleton whose methods of these Java names change nothing. Their calls write nothing
+   * to the log, may run again after a failover, and need only the permission to read.
+   *
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle reading(String... methods) {
+    Recipe own = recipe().orElseThrow(() -> new IllegalStateException("reading() is for durable objects and "
+        + "singletons; mark the methods @Operation(reads = true) instead"));
+    return new SharedVerticle(new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
+        with(own.reading(), methods), own.without()));
+  }
+
+  /**
+   * Returns a durable object that does not store these fields, as if they were transient.
+   *
+   * @param fields the name of a field of the instance's class, or {@code Class.field} for any class in the state
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle without(String... fields) {
+    Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
+        + "durable objects, because no others store their fields; leave it out"));
+    return new SharedVerticle(new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
+        with(own.without(), fields)));
+  }
+
+  private static Set<String> with(Set<String> names, String[] more) {
+    return Stream.concat(names.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -54,10 +136,32 @@ public final class SharedVerticle implements Deployable {
         () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
   }
 
-  /** Fails with {@code WrongType} if another object has the name. */
+  /**
+   * For {@code holdfast preflight}. Empty unless this is a durable object or a singleton.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Optional<Recipe> recipe() {
+    return Optional.ofNullable(recipe);
+  }
+
+  /**
+   * Fails with {@code WrongType} if another object has the name. A durable object or singleton also fails on a node
+   * that can never run it, and if this node calls its factory at once and that fails.
+   */
   @Override
   public Future<?> deploy(Context context) {
+    if (recipe != null) {
+      return RecipeDeployment.deploy(recipe, (ContextInternal) context);
+    }
     return Host.start(context.owner(), new HostOptions()).compose(host ->
         deployment.apply(host, context).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
+  }
+
+  @Override
+  public Future<?> undeploy(Context context) {
+    return recipe == null ? Future.succeededFuture()
+        : VertxHost.of(context.owner()).recipes().remove(name, (ContextInternal) context);
   }
 }

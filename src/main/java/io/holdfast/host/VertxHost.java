@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.object.instance.Recipes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,6 +29,7 @@ public final class VertxHost implements Shareable {
   private final AtomicReference<Host> host = new AtomicReference<>();
   private final AtomicReference<Future<?>> latestStart = new AtomicReference<>(Future.succeededFuture());
   private final AtomicReference<ClientHost> clients = new AtomicReference<>();
+  private final Recipes recipes = new Recipes();
   private final Set<Context> sharers = new HashSet<>(); // this and the rest: guarded by this
   private Future<?> lastStop = Future.succeededFuture();
   private Served served; // null without sharers
@@ -55,6 +57,16 @@ public final class VertxHost implements Shareable {
 
   Optional<Host> host() {
     return Optional.ofNullable(host.get());
+  }
+
+  /** Whether no host that could run objects has begun to start. */
+  synchronized boolean lacksHost() {
+    return served == null && (host.get() == null || ofClients().isPresent());
+  }
+
+  /** The singletons and durable objects that are deployed for it. */
+  Recipes recipes() {
+    return recipes;
   }
 
   /** Returns false if the instance has a host already. */

@@ -103,7 +103,8 @@ public final class OperationModel {
     name = form.name();
     Operation declared = method.getAnnotation(Operation.class);
     doc = declared == null ? "" : declared.value();
-    reads = declared != null ? declared.reads() : plain != null && plain.isKnownToRead();
+    reads = plain != null && plain.isSaidToRead()
+        || (declared != null ? declared.reads() : plain != null && plain.isKnownToRead());
     grows = declared != null && declared.grows();
     shrinks = declared != null && declared.shrinks();
     isInternal = method.isAnnotationPresent(Internal.class);

@@ -114,6 +114,12 @@ public final class StateModel {
     return StateForm.class.isAssignableFrom(type) && !type.isAnnotationPresent(StateVersion.class) ? null : of(type);
   }
 
+  /** As {@link #of}, for a singleton or a durable object. Without {@link StateVersion} its version is 1. */
+  public static StateModel ofStanding(Class<?> type) {
+    StateVersion version = type.getAnnotation(StateVersion.class);
+    return new StateModel(type, recordOf(type), version == null ? 1 : version.value(), false, Strictness.of(type));
+  }
+
   /**
    * Reads the state of an actor's class. Without {@link StateVersion} its version is 1.
    *

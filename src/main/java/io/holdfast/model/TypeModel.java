@@ -104,10 +104,10 @@ public final class TypeModel {
     operations = Collections.unmodifiableMap(byName);
   }
 
-  private TypeModel(TypeModel same, Supplier<List<ClassSchema>> versions, MethodList methods) {
+  private TypeModel(TypeModel same, String name, Supplier<List<ClassSchema>> versions, MethodList methods) {
     this.versions = versions;
     this.methods = methods;
-    name = same.name;
+    this.name = name;
     doc = same.doc;
     python = same.python;
     declaration = same.declaration;
@@ -120,12 +120,17 @@ public final class TypeModel {
 
   /** Returns a model that also finds its operations by the names that later versions of the class have given them. */
   public TypeModel among(Supplier<List<ClassSchema>> known) {
-    return new TypeModel(this, known, methods);
+    return new TypeModel(this, name, known, methods);
   }
 
   /** Returns a model with what a Java worker says about the methods of its class. */
   public TypeModel with(MethodList known) {
-    return new TypeModel(this, versions, known);
+    return new TypeModel(this, name, versions, known);
+  }
+
+  /** Returns the model for an object that was made when its class had another name. */
+  public TypeModel named(String stored) {
+    return stored.equals(name) ? this : new TypeModel(this, stored, versions, methods);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.object.instance.OpaqueInstance;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -346,7 +347,7 @@ final class Feed {
         FactCodec.FactValue told = codec.toValue(fact);
         facts.add(DictValue.of("fact", told.name(), "parts", withoutSession(told.parts())));
         stateWeight += ENTRY_WEIGHT + codec.weigh(fact, limits.getStateBytes());
-        if (stateWeight > limits.getStateBytes()) {
+        if (stateWeight > limits.getStateBytes() && !(live.object instanceof StandingInstance)) { // its one fact
           return Value.none();
         }
       }

@@ -22,6 +22,9 @@ public final class HostNotes {
    * is in the record of the creation, so no crash can leave the object without an end.
    */
   public static final StringValue IDLE_TTL = new StringValue("$idle_ttl_ms");
+  /** The object is a singleton or a durable object. Hosts of earlier versions keep it as one whose class they lack. */
+  private static final StringValue STANDING = new StringValue("$standing");
+  public static final DictValue OF_STANDING = new DictValue(Map.of(STANDING, Value.of(true)));
   private static final int PROTOCOL_OF_IDLE_TTL = 3;
 
   private HostNotes() {
@@ -47,6 +50,10 @@ public final class HostNotes {
     return object.options().entries().containsKey(PLACE);
   }
 
+  public static boolean isStanding(Made object) {
+    return object.options().entries().containsKey(STANDING);
+  }
+
   /** @throws Unavailable if hosts that read this protocol do not know one of the notes */
   public static void requireReadable(DictValue options, int protocol) {
     if (protocol < PROTOCOL_OF_IDLE_TTL && options.entries().containsKey(IDLE_TTL)) {
@@ -58,6 +65,7 @@ public final class HostNotes {
     Map<Value, Value> own = new LinkedHashMap<>(options.entries());
     own.remove(CREATOR);
     own.remove(PLACE);
+    own.remove(STANDING);
     own.remove(IDLE_TTL);
     return new DictValue(own);
   }

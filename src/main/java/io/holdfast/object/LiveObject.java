@@ -28,7 +28,7 @@ final class LiveObject {
   final String name;
   /** Tells the object from earlier objects of the same name. */
   final long incarnation;
-  final ObjectType type;
+  volatile ObjectType type; // a standing object has the operations of its present instance
   final ObjectOptions options;
   final SharedObject<?> object;
   final CommonState common = new CommonState();

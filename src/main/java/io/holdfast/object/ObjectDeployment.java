@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.object.instance.PlainObject;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -26,9 +27,9 @@ public final class ObjectDeployment {
   final ContextInternal methods;
   private WorkerExecutor pool; // null unless the deployment has one of its own
 
-  private ObjectDeployment(ContextInternal deployment) {
-    turns = like(deployment, ThreadingModel.EVENT_LOOP);
-    methods = deployment.isEventLoopContext() ? turns : like(deployment, deployment.threadingModel());
+  private ObjectDeployment(ContextInternal deployment, EventLoop loop) {
+    turns = like(deployment, ThreadingModel.EVENT_LOOP, loop);
+    methods = deployment.isEventLoopContext() ? turns : like(deployment, deployment.threadingModel(), loop);
     String poolName = deployment.deployment().deployment().options().getWorkerPoolName();
     if (poolName != null) { // Vert.x closes a pool with its last user, and a user with the context that has made it
       deployment.owner().createEventLoopContext()
@@ -36,9 +37,10 @@ public final class ObjectDeployment {
     }
   }
 
-  private ContextInternal like(ContextInternal deployment, ThreadingModel model) {
+  private ContextInternal like(ContextInternal deployment, ThreadingModel model, EventLoop loop) {
     WorkerPool workers = deployment.workerPool();
-    ContextBuilder builder = deployment.toBuilder().withThreadingModel(model).withCloseFuture(resources);
+    ContextBuilder builder = deployment.toBuilder().withThreadingModel(model).withEventLoop(loop)
+        .withCloseFuture(resources);
     ContextInternal own = (model == ThreadingModel.EVENT_LOOP
         ? builder.withWorkerPool(CallbackOrder.startingAfterCaller(workers)) : builder).build();
     own.config(); // it is copied at the first use, when the deployment may be gone
@@ -47,7 +49,8 @@ public final class ObjectDeployment {
 
   /** Makes an object that belongs to this deployment. The factory runs in the object's context, too. */
   public static <T extends SharedObject<?>> T make(Context deployment, Supplier<T> factory) {
-    ObjectDeployment own = new ObjectDeployment((ContextInternal) deployment);
+    ObjectDeployment own = new ObjectDeployment((ContextInternal) deployment,
+        ((ContextInternal) deployment).nettyEventLoop());
     ContextInternal outer = own.turns.beginDispatch();
     try {
       T object = factory.get();
@@ -64,8 +67,17 @@ public final class ObjectDeployment {
     }
   }
 
+  /** Makes the contexts for one instance of an object that runs already, on the event loop of that object. */
+  public static ObjectDeployment beside(ContextInternal deployment, ContextInternal object) {
+    return new ObjectDeployment(deployment, object.nettyEventLoop());
+  }
+
+  public ContextInternal methods() {
+    return methods;
+  }
+
   /** Ends the timers now. @param lastWork completes when the object needs no worker thread any more */
-  void close(Supplier<Future<?>> lastWork) {
+  public void close(Supplier<Future<?>> lastWork) {
     resources.close();
     if (pool != null) {
       turns.runOnContext(ended -> lastWork.get().onComplete(done -> pool.close()));

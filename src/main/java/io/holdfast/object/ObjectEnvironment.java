@@ -46,6 +46,11 @@ public interface ObjectEnvironment {
     return null;
   }
 
+  /** Changes the {@link #codeContext}. On the object's context. @param code null for the object's own */
+  default void runCodeOn(ContextInternal code) {
+    throw new UnsupportedOperationException("this host runs no deployments");
+  }
+
   /** Runs blocking code of a user's class off the event loop. */
   <T> Future<T> runOnWorker(Callable<T> code);
 

@@ -283,6 +283,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       expiry.used();
       return JoinCall.MODEL;
     }
+    if (object instanceof UserObject<?> user) {
+      user.prepare(call);
+    }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
       expiry.used();

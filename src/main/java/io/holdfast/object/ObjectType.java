@@ -14,7 +14,9 @@ import io.holdfast.model.plain.PlainClass;
 import io.holdfast.object.instance.DescribedInstance;
 import io.holdfast.object.instance.OpaqueInstance;
 import io.holdfast.object.instance.PlainObject;
+import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.StandIn;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.value.DictValue;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -25,6 +27,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** A type that a host can make objects of. Immutable. */
 public final class ObjectType {
+  private static final FactCodec STANDING_FACTS = new FactCodec(DescribedInstance.StateFact.class);
+
   private final TypeModel model;
   private final Options options;
   private final FactCodec facts;
@@ -117,6 +121,20 @@ public final class ObjectType {
     Class<?> type = instance.getClass();
     return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed)),
         Options.none(name), false);
+  }
+
+  /** The type of a singleton or durable object while it has no instance, and so no operations. */
+  @ApiStatus.Internal
+  public static ObjectType ofStanding(String name) {
+    return new ObjectType(new TypeModel(name, "", StandingInstance.class, List.of()), Options.none(name), STANDING_FACTS,
+        null, Lifetime.RESTART);
+  }
+
+  /** The same with the operations of its class. Throws as {@link #ofPlainClass} does. */
+  @ApiStatus.Internal
+  public static ObjectType ofRecipe(String name, Recipe recipe) {
+    return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
+        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading())));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {

@@ -8,6 +8,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.overview.Loss;
 import io.holdfast.system.HostPart;
 import io.holdfast.value.DictValue;
@@ -66,9 +67,10 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   private final Handler<Call> handler;
   private EventLoop place; // null when any will do, and the object ends when it is idle
   private final ObjectDeployment deployment; // null unless a user has deployed it as a verticle
+  private final StandingInstance standing;
   private final CloseFuture resources; // what the object opened, such as a server
   private ContextInternal context;
-  private ContextInternal code; // for a user's class; the same, unless the deployment has workers or virtual threads
+  private volatile ContextInternal code; // for a user's class; the same, unless its deployment needs another
   private volatile MessageConsumer<JsonObject> consumer; // null until it begins
   private volatile List<QuotaAccount> accounts = List.of();
   private List<QuotaAccount> counted = accounts; // on the context only
@@ -118,6 +120,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
     this.meter = shared.meters().apply(type);
     this.runtime = new ObjectRuntime(name, incarnation, type, options, object, this);
     this.handler = this::turn;
+    standing = object instanceof StandingInstance own ? own : null;
     deployment = object.deployment;
     resources = deployment == null ? new CloseFuture() : deployment.resources;
   }
@@ -354,6 +357,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
     return runtime;
   }
 
+  /** Null unless it is a singleton or a durable object. */
+  public StandingInstance standing() {
+    return standing;
+  }
+
   public Vertx vertx() {
     return context.owner();
   }
@@ -401,10 +409,15 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   }
 
   @Override
+  public void runCodeOn(ContextInternal other) {
+    code = other == null ? context : other;
+  }
+
+  @Override
   public <T> Future<T> runOnWorker(Callable<T> blocking) {
     ContextInternal current = ContextInternal.current(); // of the operation, if one runs
     ContextInternal there = current != null && current.unwrap() == code ? current : code;
-    if (code == context) {
+    if (code.isEventLoopContext()) {
       return CallbackOrder.startAtOnce(() -> there.executeBlocking(blocking, true));
     }
     return Future.future(result -> there.runOnContext(onWorker -> { // so it never runs beside its own callbacks

@@ -28,7 +28,7 @@ final class PassedCalls {
   }
 
   private static Unknown mayHaveRun() {
-    return new Unknown("the host that gave this call to a worker is no longer the leader, so the call may have "
+    return new Unknown("the host that began this call has stopped, or is no longer the leader, so the call may have "
         + "run; look at the object before you call again");
   }
 

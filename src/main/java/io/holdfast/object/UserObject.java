@@ -8,10 +8,12 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -42,6 +44,39 @@ public abstract class UserObject<F> extends SharedObject<F> {
    */
   protected Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
     throw IdempotencyKey.refusalOf(call);
+  }
+
+  /** Comes before a call is matched with an operation. It may refuse the call, or {@linkplain #holdUntil hold} it. */
+  protected void prepare(Call call) {
+  }
+
+  /** Throw the result from {@link #prepare}: no turn runs until the future is complete, and then that call again. */
+  protected final RuntimeException holdUntil(Future<?> over) {
+    return new PageFault(over);
+  }
+
+  /**
+   * Gives the object the operations of a class, and the context for its code.
+   *
+   * @param model null to have none again
+   */
+  protected final void become(TypeModel model, ContextInternal code) {
+    LiveObject live = turn().live();
+    live.type = model == null ? ObjectType.ofStanding(live.type.name()) : live.type.withModel(model.named(
+        live.type.name()));
+    live.host.runCodeOn(code);
+  }
+
+  /** Runs the body as a turn of its own, or queues it. */
+  protected final void nextTurn(Runnable body) {
+    turn().next(body);
+  }
+
+  /** For an object that passes its calls on: the journal gets the true answer of the running call. */
+  protected final void keepAnswer() {
+    if (turn().passed() != null) {
+      turn().passed().changesState();
+    }
   }
 
   /** Runs the user's code. @return its result, which may be a Future */

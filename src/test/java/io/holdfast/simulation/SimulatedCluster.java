@@ -46,6 +46,8 @@ final class SimulatedCluster {
   BiConsumer<SimulatedLog, JournalRecord> onWrite = (log, record) -> { };
   /** Sees a follower whenever it has replayed all that is committed. */
   Consumer<SimulatedLog> onCaughtUp = log -> { };
+  /** Sees each host that is started. */
+  Consumer<SimulatedHost> onStart = host -> { };
   private final int partitions;
   private final int expected;
   private final List<Consensus> logs = new ArrayList<>();
@@ -183,6 +185,7 @@ final class SimulatedCluster {
     }
     hosts.set(machine, host);
     host.start(network, partitions, expected, classes);
+    onStart.accept(host);
     return host;
   }
 

@@ -36,7 +36,8 @@ abstract class Workload {
     UNDOS(UndosWorkload::new),
     SORTING(SortingWorkload::new),
     PAUSES(PausesWorkload::new),
-    FAILURES(FailuresWorkload::new);
+    FAILURES(FailuresWorkload::new),
+    CLASSES(ClassesWorkload::new);
 
     final Function<Scene, Workload> factory;
 

@@ -352,7 +352,7 @@ public final class JournalImport {
     endObject();
     objects++;
     object = next;
-    ObjectType known = isActor(made) ? StoredActor.type() : state.types().find(made.type());
+    ObjectType known = isActor(made) ? StoredActor.type() : state.types().of(made);
     type = known != null && known.canLast() ? known : null;
   }
 

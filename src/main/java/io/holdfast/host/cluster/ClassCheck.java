@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.objects.Offer;
 import io.holdfast.host.objects.Partition;
 import io.holdfast.model.binding.ClassRevision;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ final class ClassCheck {
   private final LocalParts local;
   private final Set<String> missed = new TreeSet<>();
   private volatile HostClasses own = HostClasses.UNKNOWN;
+  private volatile Map<String, Offer> offers = Map.of();
   private Set<String> earlier; // the nodes that were there when this one had started; null until then
   private boolean isHeld;
   private int looksBehind;
@@ -40,6 +43,11 @@ final class ClassCheck {
   synchronized void read() {
     own = new HostClasses(local.actors().classes().deployed(), local.partitions().types().ofUsers(),
         List.copyOf(missed));
+    offers = local.recipeObjects().offers();
+  }
+
+  Map<String, Offer> offers() {
+    return offers;
   }
 
   HostClasses own() {
@@ -51,8 +59,11 @@ final class ClassCheck {
   }
 
   synchronized void look() {
-    missed.removeIf(type -> hosts().noneMatch(other -> own.objectsBehind(other.classes()).contains(type)));
     read();
+    if (missed.removeIf(type -> hosts().noneMatch(other -> own.objectsBehind(other.classes()).contains(type)
+        || offeredOnlyBy(other).anyMatch(offer -> offer.getValue().type().equals(type))))) {
+      read();
+    }
     Optional<String> held = whyNotReady();
     Optional<String> behind = lack(peers.self());
     looksBehind = behind.isPresent() ? looksBehind + 1 : 0;
@@ -153,16 +164,26 @@ final class ClassCheck {
    * Whether that host should lead the partition instead of this one. An older class alone is no reason while it can
    * take all states: else the first host of a rolling update would get all work, and leave no way back.
    */
-  synchronized boolean shouldLead(Peer other, Partition partition) {
+  synchronized boolean shouldLead(Peer other, Partition partition, Predicate<String> isInPartition) {
     HostClasses its = other.classes();
     if (own.isOutdoneBy(its)) {
       return !own.actors().keySet().containsAll(its.actors().keySet()) || lackSinceStart().isPresent()
           || partition.hasUnavailableActors();
     }
-    List<String> types = its.actorsBehind(own).isEmpty() && its.objectsBehind(own).isEmpty() // or they would take turns
-        ? own.objectsBehind(its).stream().filter(partition::hasUnavailable).toList() : List.of();
+    offers = local.recipeObjects().offers();
+    if (!its.actorsBehind(own).isEmpty() || !its.objectsBehind(own).isEmpty() // or they would take turns
+        || !offers.keySet().stream().filter(isInPartition).allMatch(other.offers()::containsKey)) {
+      return false;
+    }
+    List<String> types = Stream.concat(own.objectsBehind(its).stream().filter(partition::hasUnavailable),
+        offeredOnlyBy(other).filter(offer -> isInPartition.test(offer.getKey())
+            && local.recipeObjects().lacksRecipe(offer.getKey())).map(offer -> offer.getValue().type())).toList();
     missed.addAll(types);
     return !types.isEmpty();
+  }
+
+  private Stream<Map.Entry<String, Offer>> offeredOnlyBy(Peer other) {
+    return other.offers().entrySet().stream().filter(offer -> !offers.containsKey(offer.getKey()));
   }
 
   /** Why that host would give the lead back at once; empty if it would not. */

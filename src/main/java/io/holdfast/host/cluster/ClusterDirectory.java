@@ -14,6 +14,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.host.objects.Offer;
 import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -385,12 +387,14 @@ public final class ClusterDirectory implements Directory {
     }
   }
 
-  private void routeAgain(Call call) {
+  @Override
+  public boolean routeAgain(Call call) {
     if (call instanceof NodeCall remote) {
       receive(remote);
     } else {
       local.router().call(call);
     }
+    return true;
   }
 
   // ---------------------------------------------------------------- names
@@ -414,6 +418,22 @@ public final class ClusterDirectory implements Directory {
   @Override
   public Future<Void> release(String name) {
     return cores.of(name).names.release(name);
+  }
+
+  @Override
+  public Map<String, Offer> offers(String name) {
+    Map<String, Offer> offers = new TreeMap<>();
+    peers.all().forEach((node, said) -> {
+      if (said.offers().containsKey(name)) {
+        offers.put(node, said.offers().get(name));
+      }
+    });
+    return offers;
+  }
+
+  @Override
+  public String address() {
+    return members.ownAddress();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.holdfast.host.cluster;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Partitions;
+import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
@@ -20,6 +21,8 @@ public interface LocalParts {
   LocalObjects objects();
 
   HostedActors actors();
+
+  RecipeObjects recipeObjects();
 
   Connections sessions();
 

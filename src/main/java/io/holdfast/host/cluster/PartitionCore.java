@@ -135,7 +135,8 @@ final class PartitionCore implements PartitionEvents {
   /** A voter with classes that this host lacks. */
   private Optional<String> betterLeader() {
     return voters.successor(other -> other.takesWork() && !node.layouts.current().retired().contains(other.voter())
-        && local.partitions().find(index).filter(own -> node.classes.shouldLead(other, own)).isPresent());
+        && local.partitions().find(index).filter(own -> node.classes.shouldLead(other, own,
+            name -> node.layouts.current().partitionOf(name) == index)).isPresent());
   }
 
   void met(String other, Peer said, boolean isNew) {
@@ -220,7 +221,7 @@ final class PartitionCore implements PartitionEvents {
   boolean knowsMissing(String name) {
     Term term = leadership.serving();
     return term != null && node.layouts.isSettled(name) && !isHere(name) && !term.isOver() && succession.knowsAllNames()
-        && node.layouts.current().partitionOf(name) == index;
+        && node.layouts.current().partitionOf(name) == index && !local.recipeObjects().isExpected(name);
   }
 
   private boolean isHere(String name) {

@@ -1,10 +1,12 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.objects.Offer;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -127,6 +129,11 @@ final class PartitionCores implements Peers.Own {
   @Override
   public HostClasses classes() {
     return node.classes().own();
+  }
+
+  @Override
+  public Map<String, Offer> offers() {
+    return node.classes().offers();
   }
 
   Future<Void> handOver() {

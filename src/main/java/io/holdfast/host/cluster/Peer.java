@@ -1,10 +1,14 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.objects.Offer;
 import io.holdfast.journal.format.Protocol;
+import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,12 +31,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param standsIn whether it may take the place of a host that is away: it is starting, and is no known spare
  * @param share its part in the other partitions; all else is about partition 0
  * @param checksUsers whether its listeners have a file of users; empty if it does not say
+ * @param offers the standing objects that it could run, by name
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
     boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
-    Optional<Boolean> checksUsers) {
+    Optional<Boolean> checksUsers, Map<String, Offer> offers) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -50,7 +55,16 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
         Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
         Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share,
-        Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth));
+        Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth),
+        offersIn(said.get("offers")));
+  }
+
+  private static Map<String, Offer> offersIn(Value said) {
+    Map<String, Offer> offers = new HashMap<>();
+    if (said instanceof DictValue all) {
+      all.entries().forEach((name, offer) -> offers.put(text(name), JavaValues.toJava(offer, Offer.class)));
+    }
+    return offers;
   }
 
   private static String text(Value value) {
@@ -80,6 +94,6 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
         "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
         "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
-        "checks_users", checksUsers.map(Value::from).orElse(Value.none()));
+        "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers));
   }
 }

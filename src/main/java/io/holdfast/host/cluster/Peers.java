@@ -6,6 +6,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
+import io.holdfast.host.objects.Offer;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
@@ -68,6 +69,8 @@ final class Peers {
     boolean takesWork();
 
     HostClasses classes();
+
+    Map<String, Offer> offers();
 
     /** Why this host cannot keep one of its copies now; empty if it can, or has none. */
     Optional<String> problem();
@@ -141,7 +144,7 @@ final class Peers {
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
     List<?> news = List.of(problem(), own.get().share(nodeId).news(), own.get().takesWork(), own.get().hasStarted(),
-        own.get().classes(), options.isCallsOnly());
+        own.get().classes(), own.get().offers(), options.isCallsOnly());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));
@@ -287,11 +290,11 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers())
+            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers())
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
             problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share,
-            options.getChecksUsers());
+            options.getChecksUsers(), own.get().offers());
   }
 
   private boolean standsIn(Share share) {

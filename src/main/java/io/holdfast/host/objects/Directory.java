@@ -127,7 +127,22 @@ public interface Directory extends Messenger {
     return false;
   }
 
+  /** What other nodes say about the standing object of this name, by their ids. */
+  default Map<String, Offer> offers(String name) {
+    return Map.of();
+  }
+
+  /** Routes a call anew, because its object has left this node. Returns false if there is no other. */
+  default boolean routeAgain(Call call) {
+    return false;
+  }
+
   // ---------------------------------------------------------------- other nodes
+
+  /** How operators know this node: by its address in the cluster, or without one by its id. */
+  default String address() {
+    return nodeId();
+  }
 
   /** Has that node run one of the host's own operations. */
   default void forward(String node, Call call) {

@@ -3,14 +3,19 @@ package io.holdfast.host.objects;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.SharedObject;
+import io.holdfast.object.instance.Recipes;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.types.BuiltInTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -32,9 +37,32 @@ public final class KnownTypes {
   private final Map<String, ObjectType> types = new ConcurrentHashMap<>();
   /** The operations that take a call to make later, by name; several types may have one of that name. */
   private final Map<String, Set<OperationModel>> planning = new ConcurrentHashMap<>();
+  private final Recipes recipes;
 
-  public KnownTypes(Collection<ObjectType> types) {
+  public KnownTypes(Collection<ObjectType> types, Recipes recipes) {
+    this.recipes = recipes;
     types.forEach(this::add);
+  }
+
+  public Recipes recipes() {
+    return recipes;
+  }
+
+  /**
+   * The type of a stored object; null if it is unknown. A recipe continues the object that a registered class with a
+   * state form has left under its name.
+   */
+  public ObjectType of(Made made) {
+    ObjectType known = find(made.type());
+    Recipes.Deployed heir = known != null ? null : recipes.find(made.object());
+    return HostNotes.isStanding(made) || heir != null && heir.recipe.hasForm() && heir.type.name().equals(made.type())
+        ? ObjectType.ofStanding(made.type()) : known;
+  }
+
+  /** Makes a stored object without its facts. Throws what the constructor of its class throws. */
+  SharedObject<?> create(Made made, ObjectType type) {
+    return type.model().declaration() == StandingInstance.class ? new StandingInstance(recipes, null)
+        : type.create(made.options());
   }
 
   /**

@@ -9,6 +9,7 @@ import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,9 +25,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class LocalObject {
-  /** A program deploys its classes a moment after its host has started, and a leader without them hands over. */
-  public static final long CLASS_WAIT_MS = 10_000;
-
   public final String name;
   public final int partition;
   final String creator; // the user; null for none
@@ -69,7 +67,8 @@ public final class LocalObject {
       return made();
     }
     long nowMs = clock.nowMs();
-    long waitMs = Math.min(deadlineMs, awaitsClassUntilMs.accumulateAndGet(nowMs + CLASS_WAIT_MS, Math::min)) - nowMs;
+    long untilMs = awaitsClassUntilMs.accumulateAndGet(nowMs + StandingInstance.CLASS_WAIT_MS, Math::min);
+    long waitMs = Math.min(deadlineMs, untilMs) - nowMs;
     return waitMs <= 0 ? made() : clock.atMost(waitMs, made.future())
         .compose(over -> made.future().isComplete() ? made.future() : made());
   }

@@ -32,6 +32,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
@@ -89,7 +90,7 @@ public final class ReplayedState {
 
   /** The state for a tool that reads a journal without running a host. Its objects can be read but not called. */
   public static ReplayedState withoutHost(Collection<ObjectType> types, Scratch scratch) {
-    return new ReplayedState(new KnownTypes(types), ObjectServices.ofNoHost(Optional.of(scratch)), null,
+    return new ReplayedState(new KnownTypes(types, new Recipes()), ObjectServices.ofNoHost(Optional.of(scratch)), null,
         PartitionLayout.UNDIVIDED, Map.of());
   }
 
@@ -251,13 +252,13 @@ public final class ReplayedState {
 
   /** Loads a dormant object whose class has been registered since its first record was read. */
   RestoredObject withLateClass(RestoredObject object) {
-    return object instanceof Dormant dormant && dormant.lacksClass() && types.find(dormant.made().type()) != null
+    return object instanceof Dormant dormant && dormant.lacksClass() && types.of(dormant.made()) != null
         ? load(dormant.made(), dormant.stored()) : object;
   }
 
   /** Makes the object of its records. It stays dormant if there is no class that can be made. */
   private RestoredObject load(Made made, StoredObject stored) {
-    ObjectType type = types.find(made.type());
+    ObjectType type = types.of(made);
     boolean isStandIn = HostNotes.isStandIn(made);
     if (!isStandIn && type == null) {
       return new Dormant(made, stored, "no class of the type '" + made.type() + "' is deployed here", true);
@@ -277,7 +278,7 @@ public final class ReplayedState {
 
   /** Makes the object without its facts. Throws what the constructor of its class throws. */
   public ObjectVerticle make(Made made, ObjectType type) {
-    return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), type.create(made.options()),
+    return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(), types.create(made, type),
         true, services);
   }
 

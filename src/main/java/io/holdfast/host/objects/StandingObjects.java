@@ -4,9 +4,11 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -15,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one list of what must always exist: the objects that the settings declare, the pool, and what the tasks of
- * {@code Host.whenOwning} make. Each is made now if that is possible, later if not, and again after a loss.
- * Thread-safe.
+ * The one list of what must always exist: the objects that the settings declare, the pool, singletons, durable objects,
+ * and what the tasks of {@code Host.whenOwning} make. Each is made now if that is possible, later if not, and again
+ * after a loss. Thread-safe.
  */
 @ApiStatus.Internal
 public final class StandingObjects {
@@ -29,18 +31,21 @@ public final class StandingObjects {
   private static final class Entry {
     private final String name;
     private final Supplier<Future<?>> attempt;
+    private final boolean isAlwaysDue;
     private volatile boolean isDue;
+    private volatile String lackingType; // null unless the leader lacks its class
     private volatile Future<?> latest = Future.succeededFuture();
 
-    Entry(String name, Supplier<Future<?>> attempt) {
+    Entry(String name, Supplier<Future<?>> attempt, boolean isAlwaysDue) {
       this.name = name;
+      this.isAlwaysDue = isAlwaysDue;
       this.attempt = attempt;
     }
 
     Future<Void> make() {
       Future<Void> made = Future.succeededFuture().compose(now -> attempt.get().mapEmpty());
       latest = made;
-      return made;
+      return made.onComplete(done -> lackingType = done.cause() instanceof Unavailable why ? why.about() : null);
     }
   }
 
@@ -52,7 +57,7 @@ public final class StandingObjects {
    * @param postpones which failures of this first attempt may pass
    */
   public Future<Void> keep(String name, Supplier<Future<?>> attempt, boolean runs, Predicate<Throwable> postpones) {
-    Entry entry = new Entry(name, attempt);
+    Entry entry = new Entry(name, attempt, false);
     Entry before;
     synchronized (byName) {
       before = byName.put(name, entry);
@@ -69,6 +74,21 @@ public final class StandingObjects {
           }
           return Future.failedFuture(why);
         });
+  }
+
+  /** Adds an attempt that costs nothing while its object exists, and so is repeated at each poll. */
+  void keepTrying(String name, Supplier<Future<?>> attempt) {
+    synchronized (byName) {
+      byName.putIfAbsent(name, new Entry(name, attempt, true));
+    }
+  }
+
+  /** The objects that this host could make if it were the leader. */
+  Map<String, Offer> lackingLeader() {
+    Map<String, Offer> offers = new HashMap<>();
+    entries().forEach(entry -> Optional.ofNullable(entry.lackingType)
+        .ifPresent(type -> offers.put(entry.name, new Offer(type, false))));
+    return offers;
   }
 
   /** The object stays, but is not made again. */
@@ -91,7 +111,8 @@ public final class StandingObjects {
 
   /** Tries again to make those that could not be made. */
   public void poll() {
-    entries().stream().filter(entry -> entry.isDue && entry.latest.isComplete()).forEach(this::retry);
+    entries().stream().filter(entry -> (entry.isDue || entry.isAlwaysDue) && entry.latest.isComplete())
+        .forEach(this::retry);
   }
 
   public static void run(Runnable task) {
@@ -114,7 +135,7 @@ public final class StandingObjects {
 
   private void retry(Entry entry) {
     entry.make().onSuccess(made -> entry.isDue = false).onFailure(why -> {
-      if (mayPass(why)) {
+      if (mayPass(why) || entry.isAlwaysDue) {
         postpone(entry, why);
       } else {
         entry.isDue = false;

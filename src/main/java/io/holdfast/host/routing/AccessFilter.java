@@ -190,7 +190,8 @@ final class AccessFilter {
     String name = call.target().name();
     ObjectVerticle local = objects.running(name);
     if (local != null) {
-      TypeModel model = local.runtime().type().model();
+      TypeModel ofRecipe = local.standing() == null ? null : host.modelOfRecipe(name); // its instance may be coming
+      TypeModel model = ofRecipe != null ? ofRecipe : local.runtime().type().model();
       passIfAllowed(call, user, operations, local.runtime().type().name(), model, local.runtime().incarnation(),
           next);
       return;

@@ -24,6 +24,7 @@ import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.objects.WorkerObject;
 import io.holdfast.model.BatchedCall;
@@ -37,6 +38,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.instance.Recipes;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -66,7 +68,7 @@ public final class ObjectService {
   private static final int TRIES = 5;
   /** The programs of a cluster start at different speeds. A call waits as long for a leader. */
   private static final long LEADERS_CLASS_WAIT_MS = 30_000;
-  private static final long LEADERS_CLASS_POLL_MS = 100;
+  private static final long POLL_MS = 100;
 
   private final HostOptions settings;
   private final KnownTypes types;
@@ -79,10 +81,13 @@ public final class ObjectService {
   private final Listing listing;
   private final HostCall ofHost;
   private final Scheduler clock;
+  private final RecipeObjects recipeObjects;
 
   /** @param ids makes unguessable ids */
   public ObjectService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
-      Directory directory, Supplier<String> ids, StandIns standIns, HostOverview overview, Scheduler clock) {
+      Directory directory, Supplier<String> ids, StandIns standIns, HostOverview overview, Scheduler clock,
+      RecipeObjects recipeObjects) {
+    this.recipeObjects = recipeObjects;
     this.clock = clock;
     this.settings = settings;
     this.types = types;
@@ -102,9 +107,21 @@ public final class ObjectService {
     return known == null ? actors.classes().model(type) : known.model();
   }
 
+  /** What the singleton or durable object of this name can do; null unless it is deployed here. */
+  public TypeModel modelOfRecipe(String name) {
+    Recipes.Deployed recipe = types.recipes().find(name);
+    return recipe == null ? null : recipe.type.model();
+  }
+
   /** The same of an object that was found. A type of actors may have the name of another type. */
   TypeModel model(Created found) {
-    return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type()) : model(found.type());
+    TypeModel ofRecipe = modelOfRecipe(found.name());
+    return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type())
+        : ofRecipe != null && ofRecipe.name().equals(found.type()) ? ofRecipe : model(found.type());
+  }
+
+  RecipeObjects recipeObjects() {
+    return recipeObjects;
   }
 
   KnownTypes knownTypes() {
@@ -227,13 +244,17 @@ public final class ObjectService {
 
   private Future<Created> awaitLeadersClass(HostCall asked, String type, Optional<String> name, DictValue options,
       long endMs) {
-    if (clock.nowMs() + 2 * LEADERS_CLASS_POLL_MS > Math.min(endMs, asked.deadlineMs())) {
+    if (clock.nowMs() + 2 * POLL_MS > Math.min(endMs, asked.deadlineMs())) {
       return Future.failedFuture(HoldfastException.about(type, false, new Unavailable("'" + name.orElseThrow()
           + "' was not made: the leader has no class of the type '" + type + "'. Register the class on every voter, "
           + "or give the option durability=memory for an object that ends with this node")));
     }
-    return Future.future(paused -> clock.after(LEADERS_CLASS_POLL_MS, paused::complete)).compose(paused ->
+    return pause().compose(paused ->
         directory.inAnyTerm(name.orElseThrow(), () -> createNow(asked, type, name, options, null, endMs)));
+  }
+
+  private Future<Void> pause() {
+    return Future.future(paused -> clock.after(POLL_MS, paused::complete));
   }
 
   private Future<Created> createHere(String name, String type, DictValue options, ObjectType known, Throwable refusal) {
@@ -263,7 +284,8 @@ public final class ObjectService {
     return Future.succeededFuture(name).map(Names::requireValid).compose(valid -> claim(name,
         () -> objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null),
         owner -> Future.failedFuture(new WrongType("the name '" + name + "' is taken by an object on node " + owner
-            + "; drop that first, or use another name"))));
+            + "; drop that first, or use another name. To deploy one object on several nodes, so that another takes "
+            + "over, use SharedVerticle.durable or SharedVerticle.singleton"))));
   }
 
   /**
@@ -394,6 +416,9 @@ public final class ObjectService {
       }
       NoSuchObject unknownType = actors.unknownType(name);
       Optional<String> at = directory.placeOf(name);
+      if (led && at.isEmpty() && (recipeObjects.makeNow(name) || recipeObjects.isExpected(name))) {
+        return pause().compose(paused -> findNow(asked, name));
+      }
       return at.isPresent() ? asked.<Created>ask(at.get(), "find", name)
           .recover(e -> Future.failedFuture(e instanceof ObjectGone ? Missing.gone(name) : e))
           : led && directory.decides(name)

@@ -257,7 +257,7 @@ public final class Router implements Routes {
     }
     LocalObject beingMade = objects.entry(name);
     if (beingMade == null) {
-      return callActor(call);
+      return host.recipeObjects().makeNow(name) ? callHere(call, asked) : callActor(call);
     } else if (beingMade.lasts && !directory.tryTake(call)) {
       return false;
     }

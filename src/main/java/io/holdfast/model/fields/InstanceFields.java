@@ -41,6 +41,12 @@ public final class InstanceFields {
     layouts = new FieldLayouts(instance.getClass(), without);
     constructors = new NestedConstructors(layouts);
     made = new FactoryObjects(instance, layouts);
+    for (String name : without) {
+      if (!name.contains(".") && !(layouts.of(instance.getClass()) instanceof ObjectLayout own
+          && own.slots.stream().anyMatch(slot -> slot.name.equals(name)))) {
+        throw new UnfitField("has no field '" + name + "'; correct the name in without()");
+      }
+    }
     if (made.root == null) {
       throw new UnfitField("is a " + instance.getClass().getName() + ", " + (layouts.of(instance.getClass())
           instanceof Refused refused ? refused.why() : "which cannot take a stored state") + "; keep the data in "

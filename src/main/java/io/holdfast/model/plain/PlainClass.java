@@ -46,6 +46,7 @@ public final class PlainClass {
   private static final Pattern FILLS = Pattern.compile("(read|get|next|copy|fill|digest|[di][en]flate).*");
 
   private final Class<?> type;
+  private final Set<String> reading;
   private final JavaType generic;
   private final boolean isSimple;
   private final BlockingCode blocking;
@@ -62,7 +63,13 @@ public final class PlainClass {
    * @throws IllegalArgumentException if no method with one of these names can be called
    */
   public PlainClass(Class<?> type, Object instance, Set<String> exposed) {
+    this(type, instance, exposed, null);
+  }
+
+  /** @param reading the Java names of the methods that only read; null for the rules of simple classes */
+  private PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<String> reading) {
     this.type = type;
+    this.reading = reading == null ? Set.of() : reading;
     generic = TypeFactory.defaultInstance().constructType(type);
     List<Method> all = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
@@ -70,7 +77,7 @@ public final class PlainClass {
         .filter(each -> exposed.isEmpty() || exposed.contains(EVERY) || exposed.contains(each.getName()))
         .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
     List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
-    isSimple = isSimple(declared, exposed);
+    isSimple = reading == null && isSimple(declared, exposed);
     blocking = new BlockingCode(type, isSimple);
     items = isSimple ? null : new ItemTypes(generic, instance);
     (isSimple ? declared : withoutOverridden(all)).forEach(this::read);
@@ -79,6 +86,17 @@ public final class PlainClass {
           + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
     }
     exposed.stream().filter(name -> !name.equals(EVERY)).sorted().forEach(name -> requireCallable(name, all));
+    for (String name : this.reading) {
+      if (callable.stream().noneMatch(each -> each.form().method().getName().equals(name))) {
+        throw new IllegalArgumentException(type.getName() + " shares no method '" + name + "'; correct the name in "
+            + "reading(), or expose the method");
+      }
+    }
+  }
+
+  /** Reads a class of which nothing is guessed, so no class is simple. Throws as the constructor does. */
+  public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading) {
+    return new PlainClass(type, null, exposed, reading);
   }
 
   /** By name, and overloads in an order that does not depend on the JVM. */
@@ -195,7 +213,8 @@ public final class PlainClass {
       callable.add(new PlainMethod(isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name())),
           handleOf(method, overridden), shape,
           overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
-          BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple));
+          BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple,
+          reading.contains(method.getName())));
       reasons.put(Signatures.of(method), "");
     } catch (IllegalArgumentException unfit) {
       reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());

@@ -2,6 +2,7 @@ package io.holdfast.model.plain;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.OnWorker;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -23,10 +24,12 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param overloads the parameter types by which callers name it: its own, and those of the methods that it overrides
  * @param isOfSimpleClass see the rules of this package
+ * @param isSaidToRead whether its deployment says that it changes nothing
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
-    BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass) {
+    BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass,
+    boolean isSaidToRead) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 
@@ -55,6 +58,11 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     return !isOfSimpleClass && owner.getName().startsWith("java.util.")
         && (owner.getPackageName().endsWith(".atomic") ? form.name().matches("get|sum")
             : form.name().matches("size|to_array|entry_set"));
+  }
+
+  /** A guess, which may read the files of its class. */
+  public boolean mayBlock() {
+    return isInterruptible || blocking.blocks() || form.method().getDeclaringClass().isAnnotationPresent(OnWorker.class);
   }
 
   /** The JDK promises this for its queues and semaphores. Of any other method, nobody knows. */

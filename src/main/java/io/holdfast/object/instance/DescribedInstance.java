@@ -1,61 +1,49 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.StateModel.Written;
+import io.holdfast.object.instance.InstanceState.Look;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * An instance of a plain class with a {@link StateForm}. After each operation that may have changed the instance, even
- * one that failed, its state is read. If it differs it becomes a fact before the call is answered. If it cannot be
+ * An instance of a plain class with an {@link InstanceState}. After each operation that may have changed the instance,
+ * even one that failed, its state is read. If it differs it becomes a fact before the call is answered. If it cannot be
  * kept, the instance gets its last state back and the call fails.
  *
  * <p>Each fact holds the whole state. So a replay only remembers the last fact, and the instance takes that state when
- * it begins to serve. A state of an earlier version of the class is converted only when the object is called: until
- * then, a host that still has the earlier class can take over.
+ * it begins to serve. A state of an earlier version of the class is converted only when the object is called.
  */
 @ApiStatus.Internal
 public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
   public sealed interface StateFact permits StateBecame {
   }
 
-  /** @param version the {@code StateVersion} of the class that had the state */
+  /** @param version the {@code StateVersion} of the class that had the state; 0 if the state is its fields */
   public record StateBecame(long version, DictValue state) implements StateFact {
   }
 
-  /**
-   * The result of reading the instance's state.
-   *
-   * @param changed the state, if it differs from the last one; otherwise null
-   * @param refused why the call fails although it ran; otherwise null
-   */
-  private record Look(DictValue changed, HoldfastException refused) {
-  }
-
-  private final StateModel form;
-  private StateBecame kept; // null before the first fact
-
-  // Used only by the thread that runs the class: the object's own, or one worker at a time.
-  private Written known; // the last state that was read
-  private boolean isConverted; // the journal has that state in the form of an earlier version
+  InstanceState state; // null if the instance has none
+  StateBecame kept; // null before the first fact
+  private DictValue first; // null once the object has begun
   private volatile boolean lacksState; // the instance has yet to take the kept state
-  private volatile Unavailable lost; // why the instance's state is unknown; null while it is known
-  private Look look; // what a worker has read; the object takes it with the result
 
   /** @throws HoldfastException when the first state cannot be kept */
   DescribedInstance(Object instance, StateModel form) {
     super(instance);
-    this.form = form;
-    known = form.requireStorable(read());
+    state = new FormState(instance, form);
+    first = state.first();
+  }
+
+  /** An object that gets its instance later. */
+  DescribedInstance() {
   }
 
   // ---------------------------------------------------------------- facts
@@ -74,12 +62,13 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   protected void begins() {
     lacksState = kept != null;
     if (kept == null) {
-      commit(new StateBecame(form.version(), known.parts())); // a later version of the class may start with another
-    } else if (kept.version() >= form.version() && onWorker) {
+      commit(new StateBecame(state.version(), first)); // a later version of the class may start with another
+    } else if (kept.version() >= state.version() && onWorker) {
       host().runOnWorker(this::takeOver);
-    } else if (kept.version() >= form.version()) {
+    } else if (kept.version() >= state.version()) {
       takeOver();
     }
+    first = null;
   }
 
   /** Gives the instance the kept state, unless it has it. @return why it cannot take it; null if it has it now */
@@ -88,9 +77,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
       return null;
     }
     try {
-      restore(kept.version(), kept.state());
-      isConverted = kept.version() != form.version();
-      known = form.requireStorable(read());
+      state.take(kept.version(), kept.state());
     } catch (HoldfastException unfit) {
       host().stateIsUnfit(unfit.getMessage());
       return new Unavailable("'" + objectName() + "' cannot be used at this host: " + unfit.getMessage());
@@ -126,7 +113,11 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   @Override
   Callable<Object> step(OperationModel operation, Arguments arguments) {
     Callable<Object> run = super.step(operation, arguments);
-    look = null;
+    InstanceState own = state;
+    if (own == null) {
+      return run;
+    }
+    own.ofWorker = null;
     return () -> {
       requireState();
       Future<?> later = null;
@@ -136,18 +127,19 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
         return result;
       } finally {
         if (later == null && !operation.reads()) {
-          look = look();
+          own.ofWorker = own.look();
         }
       }
     };
   }
 
   @Override
-  Future<Object> ranLater(OperationModel operation, Future<?> later) {
-    if (operation.reads()) {
-      return super.ranLater(operation, later);
+  Function<Future<?>, Future<Object>> afterFuture(OperationModel operation) {
+    InstanceState own = state;
+    if (operation.reads() || own == null) {
+      return super.afterFuture(operation);
     }
-    return later.transform(done -> host().runOnWorker(() -> look = look())
+    return later -> later.transform(done -> host().runOnWorker(() -> own.ofWorker = own.look())
         .transform(looked -> done.succeeded() ? Future.succeededFuture((Object) done.result())
             : Future.failedFuture(done.cause())));
   }
@@ -157,52 +149,20 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     if (operation.reads() || lacksState) {
       return null;
     }
-    Look found = look == null ? look() : look;
-    look = null;
-    if (lost != null) {
-      throw breakBecause("putting back", lost);
+    Look found = state.ofWorker == null ? state.look() : state.ofWorker;
+    state.ofWorker = null;
+    if (found.lost() != null) {
+      stateIsLost(found.lost());
     }
     running().markFacts(); // a repeat must not run it again: it may have effects outside its state
     if (found.changed() != null) {
-      commit(new StateBecame(form.version(), found.changed()));
+      commit(new StateBecame(state.version(), found.changed()));
     }
     return found.refused();
   }
 
-  private Look look() {
-    try {
-      Written state = form.writeOf((StateForm<?>) instance, known);
-      if (state.isSameAs(known) && !isConverted) {
-        return new Look(null, null);
-      }
-      known = form.requireStorable(state);
-      isConverted = false;
-      return new Look(state.parts(), null);
-    } catch (HoldfastException unkept) {
-      putBack();
-      String message = "the call ran, but its changes were taken back: " + unkept.getMessage();
-      return new Look(null, unkept instanceof Failed failed ? new Failed(failed.type(), message)
-          : HoldfastException.of(unkept.code(), message));
-    }
-  }
-
-  private void putBack() {
-    try {
-      restore(form.version(), known.parts());
-    } catch (Unavailable e) {
-      lost = e;
-    }
-  }
-
-  // ---------------------------------------------------------------- the state
-
-  private Written read() {
-    return form.write(((StateForm<?>) instance)::state);
-  }
-
-  @SuppressWarnings("unchecked") // the record is that of its state()
-  private void restore(long version, DictValue parts) {
-    StateForm<Record> described = (StateForm<Record>) instance;
-    form.read(version, parts, described::upgrade, state -> described.restore((Record) state));
+  /** The instance has a state that is not the stored one. */
+  void stateIsLost(HoldfastException why) {
+    throw breakBecause("putting back", why);
   }
 }

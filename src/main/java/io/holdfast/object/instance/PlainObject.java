@@ -17,6 +17,8 @@ import io.vertx.core.Future;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +33,8 @@ import org.slf4j.LoggerFactory;
 public abstract class PlainObject<F> extends UserObject<F> {
   private static final Logger log = LoggerFactory.getLogger(PlainObject.class);
 
-  final Object instance;
+  private Object instance; // null while a standing object has none
+  private MethodThread declared; // of all methods; null if each has its own
   boolean onWorker; // its class or its deployment says so
   private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
@@ -41,9 +44,20 @@ public abstract class PlainObject<F> extends UserObject<F> {
     onWorker = instance.getClass().isAnnotationPresent(OnWorker.class);
   }
 
+  /** An object that {@linkplain #adopt adopts} its instances. */
+  PlainObject() {
+  }
+
   /** @param state the state form of the instance's class; null if it has none */
   public static PlainObject<?> of(Object instance, StateModel state) {
     return state == null ? new OpaqueInstance(instance) : new DescribedInstance(instance, state);
+  }
+
+  /** From now on its methods run on this instance and this thread, whatever they seem to do. */
+  final void adopt(Object next, MethodThread thread) {
+    instance = next;
+    declared = thread;
+    onWorker = thread == MethodThread.WORKER;
   }
 
   /** Its deployment has a threading model other than the event loop. */
@@ -76,7 +90,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   /** Returns null if the choice needs the files of the class, which an event loop must not read. */
   private MethodThread threadOf(PlainMethod method, ObjectEnvironment host) {
-    MethodThread thread = chosen.get(method);
+    MethodThread thread = declared != null ? declared : chosen.get(method);
     if (thread != null) {
       return thread;
     }
@@ -116,11 +130,12 @@ public abstract class PlainObject<F> extends UserObject<F> {
   }
 
   private Future<Object> resultOf(OperationModel operation, Future<Object> returned) {
-    return returned.compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
+    Function<Future<?>, Future<Object>> finish = afterFuture(operation);
+    return returned.compose(result -> result instanceof Future<?> later ? finish.apply(afterCallbacks(later))
         : Future.succeededFuture(result));
   }
 
-  private Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
+  final Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
     Runnable leave = operationContext().enter();
     try {
       requireAlive();
@@ -151,9 +166,10 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   /** Returns the work that a worker thread does for the operation. */
   Callable<Object> step(OperationModel operation, Arguments arguments) {
+    Object target = instance;
     return () -> {
       try {
-        return operation.run(instance, arguments);
+        return operation.run(target, arguments);
       } catch (Exception | Error e) {
         throw e;
       } catch (Throwable e) {
@@ -162,18 +178,25 @@ public abstract class PlainObject<F> extends UserObject<F> {
     };
   }
 
-  /** Called when an operation has returned a Future from a worker: its result completes the call. */
-  Future<Object> ranLater(OperationModel operation, Future<?> later) {
-    return later.map(value -> value);
+  /** Returns what to do if the operation returns a Future from a worker. Its result completes the call. */
+  Function<Future<?>, Future<Object>> afterFuture(OperationModel operation) {
+    return later -> later.map(value -> value);
   }
 
   @Override
   protected void closed() {
-    if (instance instanceof AutoCloseable resource) {
-      host().runOnWorker(() -> {
+    if (instance instanceof AutoCloseable) {
+      host().runOnWorker(Executors.callable(() -> close(objectName(), instance)));
+    }
+  }
+
+  static void close(String name, Object instance) {
+    try {
+      if (instance instanceof AutoCloseable resource) {
         resource.close();
-        return null;
-      }).onFailure(e -> log.warn("closing {} failed: {}", objectName(), e.toString()));
+      }
+    } catch (Exception | Error e) {
+      log.warn("closing {} failed: {}", name, e.toString());
     }
   }
 }

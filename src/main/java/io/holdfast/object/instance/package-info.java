@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>{@code OpaqueInstance} has no state to store. {@code StandIn} is one whose instance is in a worker.
- *   <li>{@code DescribedInstance} stores the whole state after each call.
+ *   <li>{@code DescribedInstance} stores the whole {@code InstanceState} after each call: a state form, or the fields.
+ *   <li>{@code StandingInstance} is a singleton or a durable object. Its instances come from a {@code Recipe}.
  * </ul>
  */
 package io.holdfast.object.instance;

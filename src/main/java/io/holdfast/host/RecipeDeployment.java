@@ -1,0 +1,56 @@
+package io.holdfast.host;
+
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.StateModel;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.instance.Recipes;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.types.BuiltInTypes;
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.lang.reflect.Modifier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deploys a durable object or a singleton on one node: checks its class, and gives the recipe to the host. */
+final class RecipeDeployment {
+  private static final Logger log = LoggerFactory.getLogger(SharedVerticle.class);
+  private static final long SAY_AFTER_MS = 5_000;
+
+  private RecipeDeployment() {
+  }
+
+  static Future<Void> deploy(Recipe recipe, ContextInternal context) {
+    VertxHost slot = VertxHost.of(context.owner());
+    return OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
+        .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, type, context))).onSuccess(added -> {
+          if (slot.lacksHost()) {
+            context.setTimer(SAY_AFTER_MS, late -> {
+              if (slot.lacksHost()) {
+                log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start", recipe.name());
+              }
+            });
+          }
+        });
+  }
+
+  /** Reads the files of the class, which an event loop must not. */
+  private static ObjectType read(Recipe recipe, boolean isOnEventLoop) {
+    Names.requireValid(recipe.name());
+    if (recipe.hasForm() && !Modifier.isAbstract(recipe.type().getModifiers())) {
+      StateModel.ofStanding(recipe.type());
+    }
+    ObjectType type = BuiltInTypes.withDistinctName(Host.typeNameOf(recipe.type()),
+        name -> ObjectType.ofRecipe(name, recipe));
+    if (isOnEventLoop && type.model().operations().stream()
+        .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream())).map(OperationModel::plain)
+        .anyMatch(method -> method != null && method.mayBlock())) {
+      log.warn("the methods of '{}' run on an event loop, but {} seems to block. If it does, deploy it with "
+          + "new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)", recipe.name(), recipe.type().getName());
+    }
+    return type;
+  }
+}

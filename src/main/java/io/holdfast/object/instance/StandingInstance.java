@@ -1,0 +1,408 @@
+package io.holdfast.object.instance;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.call.CommonNames;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectDeployment;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.instance.Recipes.Deployed;
+import io.holdfast.system.Backoff;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A singleton or a durable object. The object needs no class: any host can replay it, describe it and drop it. It has
+ * an instance only while it serves at a host that has its {@link Recipe}. Its calls wait a while for one.
+ */
+@ApiStatus.Internal
+public final class StandingInstance extends DescribedInstance {
+  /** A program deploys its classes a moment after its host has started, and a leader without them hands over. */
+  public static final long CLASS_WAIT_MS = 10_000;
+  /** The key in {@code describe} that only such an object has. */
+  public static final String KIND = "deployed_as";
+
+  private static final Logger log = LoggerFactory.getLogger(StandingInstance.class);
+  /** How long an instance that has lost its place gets to finish a call, and then to close. */
+  private static final long FAREWELL_MS = 5_000;
+  private static final Backoff FACTORY_PAUSES = new Backoff(1_000, 30_000);
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Recipes recipes;
+  private Life life; // null while there is no instance, and none is being made
+  private Promise<Void> news = Promise.promise(); // the calls that wait for an instance look again
+  private long waitEndMs = NEVER; // set by the first of them
+  private Deployed failed; // null unless its latest attempt has failed
+  private HoldfastException failure;
+  private int failures;
+  private boolean isGivenUp;
+  private DictValue unstored; // what the instance began with, if the journal lacks it
+
+  /** One instance, from the call of its factory until it is closed. */
+  private static final class Life {
+    private final Deployed deployed;
+    private final Promise<Void> begun = Promise.promise();
+    private final Promise<Void> closed = Promise.promise();
+    private ObjectDeployment contexts;
+    private volatile Object instance; // null until the factory has returned
+    private Promise<Object> running; // the answer of a call that is awaited; null for none
+    private boolean isLeaving;
+    private boolean isAbandoned; // it has not finished that call in time
+
+    Life(Deployed deployed) {
+      this.deployed = deployed;
+    }
+
+    boolean serves() {
+      return begun.future().succeeded() && !isLeaving;
+    }
+  }
+
+  private record Made(InstanceState state, DictValue toStore) {
+  }
+
+  /** @param handedOver the state that another node had in its memory; null for none */
+  public StandingInstance(Recipes recipes, StateBecame handedOver) {
+    this.recipes = recipes;
+    kept = handedOver;
+  }
+
+  // ---------------------------------------------------------------- for its host; on any thread
+
+  /** The recipe of its name has changed. Completes when the new instance serves, and fails if there can be none. */
+  public Future<Void> update() {
+    return onContext(() -> {
+      Future<Void> closed = life == null || life.deployed == wanted() ? Future.succeededFuture() : life.closed.future();
+      follow();
+      return closed.compose(gone -> life != null ? life.begun.future()
+          : failed == null ? Future.succeededFuture() : Future.failedFuture(failure));
+    });
+  }
+
+  /** Gives its state; null if it has none. */
+  public Future<StateBecame> stored() {
+    return onContext(() -> Future.succeededFuture(kept));
+  }
+
+  /** Makes no further instance, and gives its last state; null if it has none. */
+  public Future<StateBecame> giveUp() {
+    return onContext(() -> {
+      isGivenUp = true;
+      return update().otherwiseEmpty().compose(closed -> stored());
+    });
+  }
+
+  /** Lets the calls that wait for an instance continue elsewhere when the object ends. */
+  public Future<Void> rescueCalls(Call.Rescue elsewhere) {
+    return onContext(() -> {
+      queued().forEach(waiting -> waiting.call().rescuedBy(elsewhere));
+      return Future.succeededFuture();
+    });
+  }
+
+  private <T> Future<T> onContext(Supplier<Future<T>> task) {
+    return Future.future(done -> host().run(() -> task.get().onComplete(done)));
+  }
+
+  // ---------------------------------------------------------------- instances come and go
+
+  @Override
+  protected void begins() {
+    follow();
+  }
+
+  private Deployed wanted() {
+    return whyEnded() != null || isGivenUp || recipes.runner().isLeaving() ? null : recipes.find(objectName());
+  }
+
+  /** Takes the next step towards an instance of the present recipe, or none. */
+  private void follow() {
+    Deployed wanted = wanted();
+    if (failed != wanted) {
+      failed = null;
+      failures = 0;
+    }
+    if (life != null && life.deployed != wanted) {
+      retire();
+    } else if (life == null && wanted != null && failed == null) {
+      begin(wanted);
+    }
+  }
+
+  private void begin(Deployed deployed) {
+    Life own = new Life(deployed);
+    life = own;
+    own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext());
+    StateBecame stored = kept;
+    Future<?> earlier = deployed.closed;
+    deployed.closed = own.closed.future();
+    Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
+        + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
+    atMost(earlier).onComplete(free -> own.contexts.methods().runOnContext(there -> {
+      Future<Made> made = Future.succeededFuture().map(now -> make(own, stored));
+      host().run(() -> {
+        slow.stop();
+        made(own, made);
+      });
+    }));
+  }
+
+  /** On the context of its methods, so that its timers and clients end with it. */
+  private static Made make(Life own, StateBecame stored) {
+    own.instance = own.deployed.recipe.newInstance();
+    InstanceState state = own.deployed.recipe.stateOf(own.instance);
+    return new Made(state, state == null ? null : stored == null ? state.first()
+        : state.take(stored.version(), stored.state()));
+  }
+
+  private void made(Life own, AsyncResult<Made> made) {
+    if (own.isLeaving) {
+      own.begun.complete();
+      close(own);
+    } else if (made.failed()) {
+      fail(own, Call.errorOf(made.cause()));
+    } else {
+      state = made.result().state;
+      unstored = made.result().toStore;
+      adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER);
+      become(own.deployed.type.model(), own.contexts.methods());
+      own.deployed.failed(null);
+      failures = 0;
+      waitEndMs = NEVER;
+      host().stateIsUnfit(null);
+      tellFields(own.deployed);
+      own.begun.complete();
+      nextTurn(this::catchUp);
+      tellCalls();
+    }
+  }
+
+  private void tellFields(Deployed deployed) {
+    if (state != null && !deployed.hasToldFields.getAndSet(true)) {
+      if (!state.leftOut().isEmpty()) {
+        log.info("'{}' does not store these fields, which come from its factory: {}", objectName(),
+            String.join(", ", state.leftOut()));
+      }
+      if (!state.unknown().isEmpty()) {
+        log.warn("'{}' has stored fields that its class lacks, and keeps them: {}. If you have renamed one, mark it "
+            + "@Formerly", objectName(), String.join(", ", state.unknown()));
+      }
+    }
+  }
+
+  /** A factory may succeed later. A class that cannot take the state never will. */
+  private void fail(Life own, HoldfastException why) {
+    failed = own.deployed;
+    failure = why;
+    failed.failed(host().clock().nowMs());
+    host().stateIsUnfit(why.getMessage());
+    if (why instanceof Failed) {
+      host().clock().after(FACTORY_PAUSES.pauseMs(failures++), () -> {
+        if (failed == own.deployed && life == null && wanted() == failed) {
+          failed = null;
+          begin(own.deployed);
+        }
+      });
+    }
+    own.isLeaving = true;
+    own.begun.fail(why);
+    close(own);
+  }
+
+  private void retire() {
+    Life own = life;
+    if (own.isLeaving) {
+      return;
+    }
+    own.isLeaving = true;
+    if (own.running != null && whyEnded() == null) {
+      Promise<Object> running = own.running;
+      host().clock().after(FAREWELL_MS, () -> {
+        own.isAbandoned = !running.future().isComplete();
+        running.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance was "
+            + "undeployed. Nothing of it is stored, but it may have had other effects"));
+      });
+    } else if (own.begun.future().isComplete()) { // else when its factory returns
+      close(own);
+    }
+  }
+
+  private void close(Life own) {
+    if (life != own) {
+      return;
+    }
+    life = null;
+    state = null;
+    unstored = null;
+    adopt(null, null);
+    become(null, null);
+    String name = objectName();
+    Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
+      PlainObject.close(name, own.instance);
+      own.contexts.close(Future::succeededFuture);
+      done.complete();
+    }));
+    atMost(closed).onComplete(own.closed);
+    follow();
+    tellCalls();
+  }
+
+  /** Completes on the object's context. A method that hangs on a worker would hold up everything behind it. */
+  private Future<Void> atMost(Future<?> step) {
+    if (step.isComplete()) {
+      return Future.succeededFuture();
+    }
+    Promise<Void> over = Promise.promise();
+    Clock.Timer late = host().clock().after(FAREWELL_MS, over::tryComplete);
+    step.onComplete(done -> host().run(() -> {
+      late.stop();
+      over.tryComplete();
+    }));
+    return over.future();
+  }
+
+  @Override
+  protected void closed() {
+    host().stateIsUnfit(null);
+    if (life != null) {
+      life.isLeaving = false; // it waits for no call any more
+      retire();
+    }
+  }
+
+  /** The call has left a state that cannot be stored, so a new instance takes the last one that was. */
+  @Override
+  void stateIsLost(HoldfastException why) {
+    life.isLeaving = true;
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  @Override
+  protected void prepare(Call call) {
+    if (life != null && life.serves() || !needsClass(call)) {
+      return;
+    }
+    long nowMs = host().clock().nowMs();
+    waitEndMs = Math.min(waitEndMs, nowMs + CLASS_WAIT_MS);
+    boolean isComing = life != null && failures == 0;
+    if (isComing || nowMs < waitEndMs && (failures == 0 && failed == null
+        || recipes.runner().isOfferedElsewhere(objectName()))) {
+      Clock.Timer end = host().clock().after(isComing ? CLASS_WAIT_MS : waitEndMs - nowMs, this::tellCalls);
+      throw holdUntil(news.future().onComplete(told -> end.stop()));
+    } else if (!call.operation().equals(CommonNames.DESCRIBE) || CommonNames.mayMeanMethod(call.data())
+        && call.arguments().overload() != null) {
+      String why = failed != null || failures > 0 ? failure.getMessage() : "it is not deployed at " + node()
+          + "; deploy its SharedVerticle on every node, or remove its data with 'holdfast drop'";
+      host().stateIsUnfit(why);
+      throw new Unavailable("'" + objectName() + "' cannot be used now: " + why);
+    }
+  }
+
+  /** A description lists the methods of the class. */
+  private static boolean needsClass(Call call) {
+    String operation = call.operation();
+    return operation.equals(CommonNames.DESCRIBE) || operation.equals(CommonNames.CANCEL)
+        && CommonNames.mayMeanMethod(call.data()) || call.arguments().overload() != null
+        || ObjectOperations.MODEL.find(operation) == null && !operation.equals(ObjectRuntime.RECEIVED);
+  }
+
+  private void tellCalls() {
+    Promise<Void> told = news;
+    news = Promise.promise();
+    told.complete();
+  }
+
+  private String node() {
+    return recipes.runner().node();
+  }
+
+  /** Before the first call, because a state may begin with a random value that a read would show. */
+  @Override
+  protected void catchUp() {
+    if (unstored != null && host().journal().refusal(false) == null) {
+      commit(new StateBecame(state.version(), unstored));
+    }
+  }
+
+  @Override
+  protected void apply(StateFact fact) {
+    super.apply(fact);
+    unstored = null;
+  }
+
+  @Override
+  protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
+    Life own = life;
+    Object result = state == null && !operation.reads() && isDurable() && running().caller().repeatable()
+        ? performOnce(own, operation, arguments) : super.perform(operation, arguments);
+    if (!(result instanceof Future<?> later) || later.isComplete()) {
+      return result;
+    }
+    Promise<Object> answer = Promise.promise();
+    own.running = answer;
+    later.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+    return answer.future();
+  }
+
+  /** All effects of a singleton are outside the log. So the log first notes that a repeat must not run it again. */
+  private Future<Object> performOnce(Life own, OperationModel operation, Arguments arguments) {
+    Call call = running();
+    mayRunElsewhere();
+    return onContext(this::lastKept).compose(noted -> own.isAbandoned ? Future.succeededFuture()
+        : performLater(operation, arguments, call));
+  }
+
+  @Override
+  protected HoldfastException ran(OperationModel operation) {
+    Life own = life;
+    own.running = null;
+    HoldfastException refused = null;
+    if (!operation.reads() && state != null && !own.isAbandoned) {
+      keepAnswer();
+      refused = super.ran(operation);
+    } else if (!operation.reads()) {
+      running().markFacts();
+    }
+    if (own.isLeaving) {
+      host().run(() -> close(own)); // the result is read first, and may be a part of the instance
+    }
+    return refused;
+  }
+
+  /** Only a singleton without a state does, but the next deployment may be of the other kind. */
+  @Override
+  protected boolean passesCallsOn() {
+    return true;
+  }
+
+  @Override
+  protected boolean forgetsFactNumbers() {
+    return false;
+  }
+
+  @Override
+  protected void describe(BiConsumer<String, Value> details) {
+    Deployed deployed = recipes.find(objectName());
+    details.accept(KIND, Value.of(deployed == null ? "nothing" : deployed.recipe.kind()));
+    details.accept("node", life != null && life.serves() ? Value.of(node()) : Value.none());
+    if (state != null && !state.leftOut().isEmpty()) {
+      details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
+    }
+  }
+}
