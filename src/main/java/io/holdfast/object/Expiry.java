@@ -26,6 +26,7 @@ public final class Expiry {
   private Clock.Timer timer;
   private long firesMs;
   private boolean isUsed; // its time has begun on this host
+  private boolean awaitsUsers; // it was restored, ends when idle, and clients cannot reach it yet
   private boolean waitedIn; // at the end of the latest turn, if it ends when idle
 
   /** @param expire ends the object, in a turn */
@@ -54,6 +55,7 @@ public final class Expiry {
 
   /** The object begins to serve: its time goes on where it was. */
   void resume() {
+    awaitsUsers = isIdle() && turn.deferUntilReachable(this::usersMayCome);
     ExpiryDated date = live.common.expiryDate();
     if (date == null) {
       begin();
@@ -63,6 +65,14 @@ public final class Expiry {
     long leftMs = KeptTimes.leftMs(ttlMs, date.wallMs() + (isIdle() ? ttlMs / DATES_PER_TTL : 0), wallMs());
     dueMs = nowMs() + (isIdle() ? Math.max(leftMs, Math.min(ttlMs, GRACE_MS)) : leftMs);
     setTimer();
+  }
+
+  private void usersMayCome() {
+    awaitsUsers = false;
+    if (isIdle()) {
+      dueMs = Math.max(dueMs, nowMs() + Math.min(live.common.expiry().ttlMs(), GRACE_MS));
+      setTimer();
+    }
   }
 
   /** Starts the full time from now, if the object expires. */
@@ -90,7 +100,7 @@ public final class Expiry {
       expire.run();
     } else if (isSet() && nowMs() < dueMs) {
       setTimer();
-    } else { // callers that wait in the object keep it
+    } else if (!isHeldUp()) { // callers that wait in the object keep it
       begin();
     }
   }
@@ -102,7 +112,11 @@ public final class Expiry {
 
   /** Whether the object has to end now. */
   boolean isOver() {
-    return isSet() && nowMs() >= dueMs && !isWaitedIn();
+    return isSet() && nowMs() >= dueMs && !isWaitedIn() && !isHeldUp();
+  }
+
+  private boolean isHeldUp() {
+    return awaitsUsers && isIdle();
   }
 
   private boolean isIdle() {

@@ -50,6 +50,14 @@ public interface SessionLedger {
     return false;
   }
 
+  /**
+   * Completes, on any thread, when clients can resume their sessions after a start or a change of the leader. Leases
+   * run only from then on, because no holder could renew one before.
+   */
+  default Future<?> reachable() {
+    return Future.succeededFuture();
+  }
+
   /** Whether the session has ended, or has never been. Callable from any thread. */
   default boolean isOver(String session) {
     return false;

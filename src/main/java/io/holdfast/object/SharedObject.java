@@ -341,6 +341,16 @@ public abstract class SharedObject<F> {
     return turn.after(delayMs, action);
   }
 
+  /**
+   * If clients cannot reach this restored object yet, runs the action as a turn of its own when they can.
+   *
+   * @return false if they can already; the action does not run then
+   */
+  @ApiStatus.Internal
+  protected final boolean deferUntilReachable(Runnable action) {
+    return turn.deferUntilReachable(action);
+  }
+
   /** Lets these times go on through restarts. To be called in the constructor. */
   @ApiStatus.Internal
   protected final void keep(KeptTimes times) {

@@ -650,6 +650,16 @@ final class Turn {
     inTurn.accept(body);
   }
 
+  /** See {@link SharedObject#deferUntilReachable}. */
+  boolean deferUntilReachable(Runnable body) {
+    Future<?> reachable = live.host.sessions().reachable();
+    boolean isEarly = !reachable.isComplete();
+    if (isEarly) {
+      reachable.onComplete(now -> live.host.run(() -> next(body)));
+    }
+    return isEarly;
+  }
+
   /** Runs the body as a turn of its own, that many milliseconds from now. */
   Clock.Timer after(long delayMs, Runnable body) {
     if (batch != null && batch.isOnCopy()) { // which no timer may outlive

@@ -29,27 +29,23 @@ final class Leases {
   static final long LONGEST_SILENCE_MS = 10_000;
   /** A node that is paused does not answer. What it still sends for the old connection runs once, by its number. */
   private static final long LONGEST_GOODBYE_MS = 1_000;
-  /** A host's start runs users' constructors, and one of them may be waiting for the lock of a dead client. */
-  private static final long LONGEST_START_MS = 300_000;
 
   private final Ledger ledger;
   private final Messenger messenger;
   private final Scheduler clock;
   private final IntSupplier maxSessions;
   private final long beganMs;
-  private final Future<Void> reachable;
   private final Map<String, EnlistedNode> nodes = new HashMap<>();
   private final Map<Integer, EnlistedPartition> partitions = new HashMap<>();
 
-  /** All leases run from when this node listens, until nodes say that their sessions are in use. */
-  Leases(Ledger ledger, Messenger messenger, Scheduler clock, IntSupplier maxSessions, Future<?> listening) {
+  /** All leases run from when clients can reach this node, until nodes say that their sessions are in use. */
+  Leases(Ledger ledger, Messenger messenger, Scheduler clock, IntSupplier maxSessions) {
     assert ledger.partition() == 0 : clock.defect("only partition 0 times the leases");
     this.ledger = ledger;
     this.messenger = messenger;
     this.clock = clock;
     this.maxSessions = maxSessions;
     beganMs = clock.nowMs();
-    reachable = clock.atMost(LONGEST_START_MS, listening);
     ledger.all().filter(session -> session.state() instanceof Borrowed).forEach(session -> lease(session, true));
   }
 
@@ -164,7 +160,7 @@ final class Leases {
 
   private void lease(Session session, boolean isAway) {
     long leaseMs = session.opened() == null ? LONGEST_SILENCE_MS : session.leaseMs();
-    Future<Clock.Timer> timer = reachable.map(now -> clock.after(leaseMs, () -> {
+    Future<Clock.Timer> timer = ledger.reachable().map(now -> clock.after(leaseMs, () -> {
       if (ledger.isOpen()) {
         ledger.end(session.id(), 0);
       }

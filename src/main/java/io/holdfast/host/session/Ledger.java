@@ -78,6 +78,7 @@ public final class Ledger implements SessionLedger {
   private final DelayedCalls delayed;
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
   private final Promise<Void> restored = Promise.promise();
+  private final Promise<Void> reachable = Promise.promise();
   private volatile SessionRegistry registry = new SessionRegistry();
   private volatile Journal journal; // null until its term begins
   private volatile long beganMs;
@@ -114,6 +115,11 @@ public final class Ledger implements SessionLedger {
   /** Objects from the journal enlist one after the other. @param all completes when the last one has */
   public void restoring(Future<?> all) {
     all.<Void>mapEmpty().onComplete(restored);
+  }
+
+  /** Leases run when this has completed. */
+  void reachableWhen(Future<Void> clientsCanResume) {
+    clientsCanResume.onComplete(reachable);
   }
 
   void discard() {
@@ -424,6 +430,11 @@ public final class Ledger implements SessionLedger {
   public boolean isAway(String id) {
     Session session = sessions.get(id);
     return session != null && session.state().isAway();
+  }
+
+  @Override
+  public Future<?> reachable() {
+    return reachable.future();
   }
 
   @Override

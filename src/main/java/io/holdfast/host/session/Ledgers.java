@@ -47,6 +47,8 @@ public final class Ledgers {
   private static final Logger logger = LoggerFactory.getLogger(Ledgers.class);
   /** A floor takes two sweeps from the node of its client to a partition. */
   private static final long LATELY_MS = 3 * SWEEP_EVERY_MS;
+  /** A host's start runs users' constructors, and one of them may be waiting for the lock of a dead client. */
+  private static final long LONGEST_START_MS = 300_000;
   private static final int LOOKS_TO_ASK_ALL = 15;
   private static final int ENDED_NAMES = 1_000;
 
@@ -77,6 +79,7 @@ public final class Ledgers {
     own = make(Ledger.MEMORY);
     own.open(new SessionRegistry(), new MemoryJournal(clock::wallMs));
     own.restoring(Future.succeededFuture());
+    own.reachableWhen(Future.succeededFuture());
 
     toLeases(SessionMessages.Open.class, Leases::open);
     toLeases(SessionMessages.Find.class, Leases::find);
@@ -144,14 +147,19 @@ public final class Ledgers {
     assert before == null : clock.defect("the ledger of the last term was not discarded");
   }
 
-  /** The objects of that term are restored. Leases start only now, because no client could resume earlier. */
+  /**
+   * The objects of that term are restored. The leases of sessions and of objects start when clients can resume: for
+   * that, this node must listen, and partition 0 must answer.
+   */
   public void serve(Ledger ledger) {
     clock.run(() -> {
       if (ledger.partition() > 0) {
-        ledger.askAbout(any -> true);
+        Future<?> answered = messenger.insist(() -> ledger.learnFloors().mapEmpty(), failure -> ledger.isOpen());
+        ledger.reachableWhen(clock.atMost(LONGEST_START_MS, Future.join(listening, answered)));
       } else {
+        ledger.reachableWhen(clock.atMost(LONGEST_START_MS, listening));
         leases = leases.future().isComplete() ? Promise.promise() : leases;
-        leases.complete(new Leases(ledger, messenger, clock, this::maxSessions, listening));
+        leases.complete(new Leases(ledger, messenger, clock, this::maxSessions));
       }
     });
   }

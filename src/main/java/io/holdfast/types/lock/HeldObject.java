@@ -18,7 +18,7 @@ abstract class HeldObject<F> extends BuiltInObject<F> implements HoldOperations 
   private final String kind;
   private final String what;
   final boolean owned;
-  private final Lifetimes<Long> leases = lifetimes(ids -> ids.forEach(id -> commit(ended(id, HoldEnd.EXPIRED))));
+  private final Lifetimes<Long> leases = leases(ids -> ids.forEach(id -> commit(ended(id, HoldEnd.EXPIRED))));
   final Holds holds = new Holds(undos, leases, this::clockMs, this::openOnLook);
 
   /**

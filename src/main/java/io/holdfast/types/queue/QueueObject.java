@@ -69,7 +69,7 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
     this.kind = kind;
     this.maxDeliveries = maxDeliveries;
     tellsUse();
-    Lifetimes<Long> leaseEnds = lifetimes(this::leasesAreOver);
+    Lifetimes<Long> leaseEnds = leases(this::leasesAreOver);
     QueueDelays delays = kept(new QueueDelays(this, arrival -> commit(new QueueFact.Due(arrival))));
     Lifetimes<String> keyEnds = keptLifetimes("keys", String.class,
         keys -> keys.forEach(one -> commit(new QueueFact.KeyFreed(one))));

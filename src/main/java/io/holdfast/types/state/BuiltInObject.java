@@ -33,12 +33,17 @@ public abstract class BuiltInObject<F> extends SharedObject<F> {
   }
 
   /**
-   * Times that protect a holder, who cannot extend them while there is no host: they begin again after a restart.
+   * Times that begin again, in full, when the object is restored.
    *
    * @param whenOver commits that these have ended, earliest first
    */
   protected final <K> Lifetimes<K> lifetimes(Consumer<List<K>> whenOver) {
     return add(new Lifetimes<>(this, whenOver));
+  }
+
+  /** As above, for times that protect a holder: they also wait until the holder can reach the object. */
+  protected final <K> Lifetimes<K> leases(Consumer<List<K>> whenOver) {
+    return add(new LeaseTimes<>(this, whenOver));
   }
 
   /**
@@ -99,6 +104,11 @@ public abstract class BuiltInObject<F> extends SharedObject<F> {
   /** {@link #isDurable}, for {@link Lifetimes}. */
   public final boolean outlivesHost() {
     return isDurable();
+  }
+
+  /** {@link #deferUntilReachable}, for {@link LeaseTimes}. */
+  final boolean deferUntilClientsCome(Runnable turn) {
+    return deferUntilReachable(turn);
   }
 
   /** {@link #after}, for {@link Lifetimes}. */

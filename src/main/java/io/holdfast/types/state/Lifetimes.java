@@ -36,6 +36,20 @@ public class Lifetimes<K> extends TimedState {
       this.sinceMs = sinceMs;
       this.untilMs = untilMs;
     }
+
+    /** The same with another end; {@code NEVER} for a time that has yet to start. */
+    Lifetime<K> until(long endMs) {
+      return new Lifetime<>(key, lastsMs, number, firstMs, endMs == NEVER ? sinceMs : endMs - lastsMs, endMs);
+    }
+
+    boolean waits() {
+      return untilMs == NEVER;
+    }
+
+    /** A time that has yet to start has its full length left. */
+    long leftMs(long nowMs) {
+      return waits() ? lastsMs : untilMs - nowMs;
+    }
   }
 
   private final Consumer<List<K>> whenOver;
@@ -77,7 +91,7 @@ public class Lifetimes<K> extends TimedState {
     long now = nowMs();
     put(before == null ? new Lifetime<>(key, ms, ++latest, now, now, now + ms)
         : new Lifetime<>(key, Math.max(before.lastsMs, ms), ++latest, before.firstMs, now,
-            Math.max(before.untilMs, now + ms)));
+            now + Math.max(before.leftMs(now), ms)));
   }
 
   public void put(Lifetime<K> one) {
@@ -136,7 +150,7 @@ public class Lifetimes<K> extends TimedState {
   /** How long it lasts from when it was set or extended last; 0 if it does not end by itself. */
   public long grantedMs(K key) {
     Lifetime<K> one = get(key);
-    return one == null ? 0 : one.untilMs - one.sinceMs;
+    return one == null ? 0 : one.leftMs(one.sinceMs);
   }
 
   /** When it was set first, on the host's clock; after a restart, when it seems to have been. It must be there. */
@@ -146,7 +160,7 @@ public class Lifetimes<K> extends TimedState {
 
   /** How long it lasts from now; empty if it does not end by itself. */
   public Optional<Long> leftMs(K key) {
-    return Optional.ofNullable(get(key)).map(one -> one.untilMs - nowMs());
+    return Optional.ofNullable(get(key)).map(one -> one.leftMs(nowMs()));
   }
 
   @Override
