@@ -86,6 +86,12 @@ final class HostStart {
     }
   }
 
+  static void warnOfSharingNothing() {
+    log.warn("this host shares nothing with the other nodes of its Vert.x cluster, because it has a journal of its "
+        + "own: each node has its own locks and objects. To share them, deploy a HostVerticle with cluster.address on "
+        + "each node (see docs/verticles.md)");
+  }
+
   /**
    * Gives a check that warns once if actors live in memory although nobody has asked for that. A node without a journal
    * in a cluster of voters does not warn, because the voters run the actors.

@@ -9,6 +9,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.network.ClusterNetwork;
 import io.holdfast.host.network.CoreThread;
+import io.holdfast.host.network.ManagerMembers;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
 import io.vertx.core.Vertx;
@@ -36,13 +37,29 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
 
   /** That of a real machine. */
   public static Platform of(Vertx vertx, Journal journal) {
+    return of(vertx, journal, journal.durable());
+  }
+
+  /** As above, for a host that may have yet to open its journal. */
+  static Platform of(Vertx vertx, HostOptions options) {
+    return of(vertx, options.getJournal(), options.getData() != null || options.getJournal().durable());
+  }
+
+  private static Platform of(Vertx vertx, Journal journal, boolean isDurable) {
     VertxInternal internal = (VertxInternal) vertx;
-    // Without a cluster, Hazelcast may be missing: it is optional.
-    boolean hasLinks = vertx.isClustered() && Cluster.hasLinks(vertx);
+    boolean hasHazelcast = vertx.isClustered() && isHazelcast(internal.clusterManager().getClass());
+    boolean hasLinks = hasHazelcast && Cluster.hasLinks(vertx);
     Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(
         vertx.isClustered() ? BusTransport.readingContext(internal) : internal.createEventLoopContext());
     return real(clock, hasLinks ? Optional.of(withLinks(internal, journal))
-        : vertx.isClustered() ? onEventBus(internal) : Optional.empty());
+        : hasHazelcast ? onEventBus(internal)
+        : vertx.isClustered() ? withOtherManager(internal, clock, isDurable) : Optional.empty());
+  }
+
+  /** Compares names, because Hazelcast is optional, and its classes may be missing. */
+  private static boolean isHazelcast(Class<?> manager) {
+    return manager != null && (manager.getName().equals("io.vertx.spi.cluster.hazelcast.HazelcastClusterManager")
+        || isHazelcast(manager.getSuperclass()));
   }
 
   /** That of a host in a cluster whose Vert.x instance the application has made, with or without a cluster manager. */
@@ -68,6 +85,16 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     String nodeId = vertx.clusterManager().getNodeId();
     return Cluster.memberOf(vertx).map(member -> new Network(nodeId, new ClusterMembers(vertx, member),
         new BusTransport(vertx, nodeId)));
+  }
+
+  /** A journal on disk belongs to one host, which therefore stays alone. */
+  private static Optional<Network> withOtherManager(VertxInternal vertx, Scheduler clock, boolean isDurable) {
+    if (isDurable) {
+      HostStart.warnOfSharingNothing();
+      return Optional.empty();
+    }
+    String nodeId = vertx.clusterManager().getNodeId();
+    return Optional.of(new Network(nodeId, new ManagerMembers(vertx, clock), new BusTransport(vertx, nodeId)));
   }
 
   /** An id that nobody can guess. */

@@ -15,7 +15,7 @@ public interface Membership {
   record Seed(String address, String node) {
   }
 
-  /** The ids of the nodes that are found now, the oldest members of Hazelcast first. This one is among them. */
+  /** The ids of the nodes that are found now, with this one. Members of Hazelcast come first, the oldest in front. */
   List<String> nodes();
 
   /** Where this node was told to look, in that order. */
@@ -47,6 +47,11 @@ public interface Membership {
 
   /** Whether the program of each node has made its Vert.x itself, and so none has a secret. */
   default boolean areAllPlain() {
+    return false;
+  }
+
+  /** Whether a node that only calls keeps the sessions and objects while the cluster has no other host. */
+  default boolean letsCallersLead() {
     return false;
   }
 

@@ -36,7 +36,7 @@ final class OldestLeads {
 
   /** Whether this host takes part. A program's host does, unless it finds others to follow. On any thread. */
   boolean applies() {
-    return !options.isCallsOnly() && (members.isWithoutLog(nodeId)
+    return (!options.isCallsOnly() || members.letsCallersLead()) && (members.isWithoutLog(nodeId)
         || options.getExpectedVoters() == 0 && members.areAllPlain() && !peers.haveMetVoter());
   }
 
@@ -51,7 +51,10 @@ final class OldestLeads {
       term = new Term(0, List.of());
       replica.own();
     } else if (!shouldLead && term != null) { // two halves have met, or a host with a log has come
-      log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are lost");
+      if (!options.isCallsOnly()) {
+        log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are "
+            + "lost");
+      }
       term.end();
       term = null;
       replica.disown();
@@ -61,13 +64,16 @@ final class OldestLeads {
 
   private boolean isOldest() {
     List<String> claimants = peers.claimants();
+    List<String> hosts = peers.those(Peer::objects);
     Stream<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
-        .filter(peers.those(Peer::objects)::contains);
+        .filter((options.isCallsOnly() ? peers.others() : hosts)::contains);
     if (members.isWithoutLog(nodeId)) {
       return older.noneMatch(members::isWithoutLog);
     }
-    mayMissClaim &= claimants.isEmpty() && !peers.self().owner().isEmpty();
-    if (mayMissClaim) {
+    if (!options.isCallsOnly()) {
+      mayMissClaim &= term == null && claimants.isEmpty() && !peers.self().owner().isEmpty();
+    }
+    if (options.isCallsOnly() ? !hosts.isEmpty() : mayMissClaim) { // a caller makes way, because hosts have the classes
       return false;
     }
     // An old member may start its host late. The leader stays then, because it has the actors.
