@@ -448,7 +448,7 @@ public final class Host implements Shareable {
     if (((VertxInternal) vertx).closeFuture().isClosed()) {
       return Future.failedFuture(new Unavailable("this Vert.x instance is closed; use another"));
     }
-    return start(vertx, options, starting, Platform.of(vertx, options.getJournal()));
+    return start(vertx, options, starting, Platform.of(vertx, options));
   }
 
   /** As above, on that platform. */
