@@ -96,6 +96,9 @@ public final class BridgePath implements CallPath {
   private volatile BridgeAddress address; // written on the context; the host in use comes first
   private volatile String session;
   private volatile boolean inDoubt; // whether the session still lives
+  private volatile String givenUp; // a session that the next tick loses
+  private volatile SessionLife inCluster; // counts only the pongs of a host that reaches a leader
+  private volatile boolean missesLeader; // the host, as its latest pong has said
   private volatile Runnable sessionLost = () -> { };
   private volatile Runnable doubted = () -> { };
   private volatile LongSupplier received = () -> 0;
@@ -209,6 +212,8 @@ public final class BridgePath implements CallPath {
   private void adopt(BridgeLink opened) {
     link = opened;
     credentials = opened.credentials();
+    missesLeader = false;
+    inCluster = SessionLife.inCluster(credentials.leaseMs(), opened.provedMs());
     session = credentials.session();
     life = new SessionLife(credentials.leaseMs(), opened.provedMs());
     lookout = opened.node().filter(node -> !address.others().isEmpty() && credentials.leaseMs() > 0)
@@ -237,7 +242,18 @@ public final class BridgePath implements CallPath {
 
   @Override
   public boolean mayHaveEnded(String id) {
-    return inDoubt || !id.equals(session);
+    return inDoubt || !id.equals(session) || id.equals(givenUp);
+  }
+
+  /** While the host is silent, {@link #tick} decides. */
+  @Override
+  public long confirmedUntilMs() {
+    return missesLeader ? inCluster.surelyUntilMs() : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void giveUp(String id) {
+    givenUp = id;
   }
 
   @Override
@@ -500,7 +516,7 @@ public final class BridgePath implements CallPath {
    * nothing there is more time: a host that was restarted may still resume it.
    */
   private boolean isLost(long ms) {
-    return inDoubt || (holds ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
+    return mayHaveEnded(session) || (holds ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
         && life.silentFor(ms) >= Math.max(SessionLife.surely(credentials.leaseMs()), address.patienceMs()));
   }
 
@@ -512,6 +528,12 @@ public final class BridgePath implements CallPath {
     } else if (sentMs != null) {
       life.answered(sentMs); // receipts stay: a host that is cut off has heard them, and cannot pass them on
       lookout.ponged(reachesLeader);
+    }
+    missesLeader = !reachesLeader;
+    if (!reachesLeader) {
+      doubted.run();
+    } else if (sentMs != null) {
+      inCluster.answered(sentMs);
     }
   }
 
@@ -655,7 +677,9 @@ public final class BridgePath implements CallPath {
     }
     lastTickMs = now;
     if (closing == null && credentials != null && isLost(now + life.tickMs())) {
-      HoldfastException silence = new Unavailable(address + " did not answer for " + life.silentFor(now) + " ms");
+      HoldfastException silence = new Unavailable(address + (session.equals(givenUp)
+          ? " reached no leader for " + inCluster.silentFor(now) : " did not answer for " + life.silentFor(now))
+          + " ms");
       trouble = trouble == null ? silence : trouble;
       lose();
       if (link != null) {

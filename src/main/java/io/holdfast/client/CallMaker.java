@@ -30,6 +30,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.Locale;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -53,7 +54,7 @@ final class CallMaker {
     this.vertx = vertx;
     this.path = path;
     window = path.isLocal() && path.repeats() ? new CallWindow().closedUntil(path.opened()) : null;
-    lostHolds = new LostHolds(path, this::after);
+    lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
   }
@@ -312,11 +313,17 @@ final class CallMaker {
 
   /** Sets a timer that does not end with the calling verticle. Returns false if Vert.x is closed. */
   boolean schedule(long delayMs, Runnable action) {
+    return timerOfClient(delayMs, action) != null;
+  }
+
+  /** As above, but returns the timer, or null. */
+  private Clock.Timer timerOfClient(long delayMs, Runnable action) {
     try {
-      ((VertxInternal) vertx).nettyEventLoopGroup().schedule(action, delayMs, TimeUnit.MILLISECONDS);
-      return true;
+      ScheduledFuture<?> timer = ((VertxInternal) vertx).nettyEventLoopGroup()
+          .schedule(action, delayMs, TimeUnit.MILLISECONDS);
+      return () -> timer.cancel(false);
     } catch (RejectedExecutionException closed) {
-      return false;
+      return null;
     }
   }
 

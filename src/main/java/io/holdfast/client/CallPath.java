@@ -55,7 +55,22 @@ public interface CallPath {
     return false;
   }
 
-  /** Sets what to run when {@link #mayHaveEnded} becomes true, before calls are told; it must not block. */
+  /**
+   * Until when the cluster surely keeps the present session, even if the host is cut off from it. The session may well
+   * outlive that time, so only a holder that has asked to hear of its loss makes the path {@link #giveUp}.
+   */
+  default long confirmedUntilMs() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Ends that session for good, and continues in another. A holder that is told of a loss releases nothing. */
+  default void giveUp(String session) {
+  }
+
+  /**
+   * Sets what to run when {@link #mayHaveEnded} becomes true, before calls are told, and when {@link
+   * #confirmedUntilMs} needs another look. It must not block.
+   */
   default void onDoubt(Runnable handler) {
   }
 

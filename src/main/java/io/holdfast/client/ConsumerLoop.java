@@ -33,6 +33,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
   private final ConsumeOptions.Fixed options;
   private final Function<LeasedJob<V>, Future<?>> work;
   private final Function<Value, Object> typedLease;
+  private final LostHolds lostHolds;
   private final SharedQueue<Value> queue; // takes every item: one that does not fit the class fails as a job
   private final SharedQueue<Value> untilStopped;
   private final Promise<Void> stopped = Promise.promise();
@@ -50,6 +51,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
     this.options = options.fixed();
     this.work = Objects.requireNonNull(work, "'work' is null");
     ObjectProxy proxy = ObjectProxy.behind(typed);
+    lostHolds = proxy.lostHolds();
     typedLease = proxy.storedRecords().converting(proxy.model().operation("lease").converter());
     queue = (SharedQueue<Value>) objects.proxy(OF_VALUES, proxy.reference());
     untilStopped = objects.cancelledBy(queue, stopped.future());
@@ -71,7 +73,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
       }, "holdfast-job");
       thread.setDaemon(true);
       thread.start();
-      job.lost().onComplete(why -> thread.interrupt());
+      ((JobRun<V>) job).givenUp().onComplete(why -> thread.interrupt());
       return done.future();
     };
   }
@@ -111,7 +113,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
   }
 
   private void run(Delivery<Value> delivery) {
-    JobRun<V> job = new JobRun<>(objects.pinned(queue), delivery, options);
+    JobRun<V> job = new JobRun<>(objects.pinned(queue), delivery, options, lostHolds);
     running.add(job);
     Future<Void> over = stopped.future().isComplete() ? job.releaseUntried() : job.run(context, this::open, work);
     over.onComplete(settled -> context.runOnContext(later -> { // calls in the host's JVM may complete at once

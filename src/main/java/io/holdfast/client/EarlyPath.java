@@ -80,6 +80,18 @@ final class EarlyPath implements CallPath {
   }
 
   @Override
+  public long confirmedUntilMs() {
+    OpenPath now = open.result();
+    long untilMs = now == null ? Long.MAX_VALUE : now.path.confirmedUntilMs();
+    return untilMs == Long.MAX_VALUE ? untilMs : untilMs - now.sinceMs;
+  }
+
+  @Override
+  public void giveUp(String id) {
+    open.onSuccess(now -> now.path.giveUp(id.equals(FIRST_SESSION) ? now.firstSession : id));
+  }
+
+  @Override
   public void onDoubt(Runnable handler) {
     open.onSuccess(now -> now.path.onDoubt(handler));
   }

@@ -23,6 +23,7 @@ final class HoldWatch {
   private long token;
   private String session;
   private long untilMs = LostHolds.NEVER;
+  private long learntMs; // when this client first heard of it
   private int levels; // of a lock; too many if the hold was lost and never released
   private long leaseMs;
   // the latest that was lost, as the host or this process's clock said
@@ -39,11 +40,17 @@ final class HoldWatch {
    * @param promise completed with its result, on the caller's context
    */
   Future<Object> lost(long held, Supplier<Future<Object>> call, Promise<Object> promise) {
-    return lostHolds.add(this, held, promise, call).onSuccess(end -> {
-      if (end instanceof Optional<?> how && how.isPresent() && how.get() != HoldEnd.RELEASED) {
-        wasLost(held, (HoldEnd) how.get());
-      }
-    });
+    return lostHolds.add(lostHolds.session(), learntMs(held), before -> untilMs(held, before), promise, call)
+        .onSuccess(end -> {
+          if (end instanceof Optional<?> how && how.isPresent() && how.get() != HoldEnd.RELEASED) {
+            wasLost(held, (HoldEnd) how.get());
+          }
+        });
+  }
+
+  /** A hold that this proxy does not know was granted through another, perhaps just now. */
+  private synchronized long learntMs(long held) {
+    return held == token ? learntMs : lostHolds.nowMs();
   }
 
   private synchronized void wasLost(long held, HoldEnd how) {
@@ -65,6 +72,7 @@ final class HoldWatch {
     if (held != token) {
       token = held;
       untilMs = LostHolds.NEVER;
+      learntMs = lostHolds.nowMs();
     }
     session = inSession;
   }
@@ -202,6 +210,7 @@ final class HoldWatch {
     long until = grant.leaseMs() == 0 ? LostHolds.NEVER
         : sentMs + SessionLife.surely(grant.waitedMs() + grant.leaseMs());
     untilMs = grant.token() == token ? Math.max(untilMs, until) : until;
+    learntMs = grant.token() == token ? learntMs : lostHolds.nowMs();
     token = grant.token();
     leaseMs = grant.leaseMs();
     session = sentIn;
@@ -212,7 +221,7 @@ final class HoldWatch {
    *
    * @param otherwise what to return if it is not the latest hold
    */
-  synchronized long untilMs(long held, long otherwise) {
+  private synchronized long untilMs(long held, long otherwise) {
     return held == token ? untilMs : otherwise;
   }
 }

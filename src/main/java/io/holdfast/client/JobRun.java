@@ -33,13 +33,21 @@ final class JobRun<V> implements LeasedJob<V> {
   private final Promise<Throwable> lost = Promise.promise();
   private final Promise<Void> worked = Promise.promise();
   private final Promise<Void> settled = Promise.promise();
+  private final AtomicBoolean isWatched = new AtomicBoolean();
+  private final LostHolds lostHolds;
+  private final String session;
+  private final long leasedMs;
   private V item;
+  private volatile Promise<Object> sessionEnd; // on the context of the work
 
   /** @param queue pinned, because the next queue of the name has the same ids for other jobs */
-  JobRun(SharedQueue<Value> queue, Delivery<Value> delivery, ConsumeOptions.Fixed options) {
+  JobRun(SharedQueue<Value> queue, Delivery<Value> delivery, ConsumeOptions.Fixed options, LostHolds lostHolds) {
     this.queue = queue;
     this.delivery = delivery;
     this.options = options;
+    this.lostHolds = lostHolds;
+    session = lostHolds.session();
+    leasedMs = lostHolds.nowMs();
   }
 
   static boolean isOutage(Throwable error) {
@@ -56,6 +64,7 @@ final class JobRun<V> implements LeasedJob<V> {
   Future<Void> run(ContextInternal context, Function<Delivery<Value>, V> opener,
       Function<LeasedJob<V>, Future<?>> work) {
     Vertx vertx = context.owner();
+    sessionEnd = context.promise();
     long extending = context.setPeriodic(Math.max(1, options.leaseMs() / 3), due -> extend());
     worked.future().onComplete(over -> vertx.cancelTimer(extending));
     if (options.timeLimitMs() > 0) {
@@ -160,6 +169,19 @@ final class JobRun<V> implements LeasedJob<V> {
 
   @Override
   public Future<Throwable> lost() {
+    if (!isWatched.getAndSet(true)) {
+      lostHolds.add(session, leasedMs, never -> never, sessionEnd, () -> worked.future().mapEmpty()).onSuccess(how -> {
+        if (how != null && open.get()) {
+          giveUp(new HoldfastException.NotOwner("delivery " + id() + " has ended with the session of this client, "
+              + "which was closed or could not reach its cluster; stop the work, because the job is delivered again"));
+        }
+      });
+    }
+    return lost.future();
+  }
+
+  /** As {@link #lost}, but an outage of the cluster does not cost the job its delivery. */
+  Future<Throwable> givenUp() {
     return lost.future();
   }
 }

@@ -18,7 +18,10 @@ public sealed interface LeasedJob<V> permits JobRun {
   /** How often the job was delivered, this time included. */
   int count();
 
-  /** Completes with the reason when the work should end: the time limit is over, or the lease is lost. */
+  /**
+   * Completes with the reason when the work should end: the time limit is over, or the lease is lost. Once you have
+   * called this, it also completes when the cluster may end the client's session because its host is cut off.
+   */
   Future<Throwable> lost();
 
   /** Gives the job back now, with a delay of your own. Without retry, it becomes a dead letter. */

@@ -14,18 +14,25 @@ import io.vertx.core.internal.VertxInternal;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Hands calls to the host of this JVM by reference, without the event bus. */
+/**
+ * Hands calls to the host of this JVM by reference, without the event bus. Its session lives while that host belongs to
+ * its cluster, which the leader confirms every second.
+ */
 final class LocalPath implements CallPath, Session.Attachment {
   /** A cluster may have no leader now. The session then ends when it has one. */
   private static final long LONGEST_CLOSE_MS = 1_000;
 
   private final Host host;
+  private final boolean isInCluster;
   private volatile Session session;
+  private volatile SessionLife life;
+  private volatile String givenUp; // the id of a session, whose end may still be on its way to the core's thread
   private volatile Runnable doubted = () -> { };
   private volatile boolean closed;
 
   LocalPath(Host host) {
     this.host = host;
+    isInCluster = host.role().isPresent();
     session = open();
   }
 
@@ -43,6 +50,7 @@ final class LocalPath implements CallPath, Session.Attachment {
   }
 
   private Session open() {
+    life = SessionLife.inCluster(0, nowMs());
     return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), true, this);
   }
 
@@ -74,7 +82,35 @@ final class LocalPath implements CallPath, Session.Attachment {
   @Override
   public boolean mayHaveEnded(String id) {
     Session present = session;
-    return present.hasEnded() || !present.id().equals(id);
+    return present.hasEnded() || !present.id().equals(id) || id.equals(givenUp);
+  }
+
+  @Override
+  public long confirmedUntilMs() {
+    return isInCluster ? life.surelyUntilMs() : Long.MAX_VALUE;
+  }
+
+  @Override
+  public boolean needsConfirmation() {
+    return true;
+  }
+
+  @Override
+  public void confirmed(long askedMs) {
+    SessionLife confirmed = life;
+    if (confirmed.mayHaveEnded(nowMs())) { // after a pause, timers are late, and this host may lead no longer
+      doubted.run();
+    }
+    confirmed.answered(askedMs);
+  }
+
+  @Override
+  public synchronized void giveUp(String id) {
+    if (!mayHaveEnded(id)) {
+      givenUp = id;
+      host.sessions().end(session);
+      openNext();
+    }
   }
 
   @Override
@@ -97,19 +133,26 @@ final class LocalPath implements CallPath, Session.Attachment {
   @Override
   public Future<Void> displaced() {
     doubted.run();
-    if (!closed) {
+    openNext();
+    return Future.succeededFuture();
+  }
+
+  /** The leader may end a session that was given up a moment ago. Its successor must stay then. */
+  private synchronized void openNext() {
+    if (!closed && mayHaveEnded(session.id())) {
       try {
         session = open();
       } catch (TooLarge full) {
         // the calls are refused
       }
     }
-    return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> close() {
-    closed = true;
+    synchronized (this) { // so that no further session opens unseen
+      closed = true;
+    }
     Future<Void> ended = host.sessions().end(session);
     if (isClosed()) { // its threads may have ended
       return Future.succeededFuture();

@@ -72,6 +72,10 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     return hold == null ? call.get() : hold.call(call);
   }
 
+  LostHolds lostHolds() {
+    return calls.lostHolds();
+  }
+
   TypeModel model() {
     return model;
   }

@@ -5,7 +5,7 @@ package io.holdfast.client;
  * its connection broke, and the host can notice the break long before this client does. But it has not broken before
  * the last message that the host answered was sent. So the lease is counted from then.
  *
- * <p>Times are in milliseconds. Not thread-safe.
+ * <p>Times are in milliseconds. One thread may change it; any may read it.
  */
 final class SessionLife {
   /** Two clocks drift apart by much less than this part of the time. */
@@ -17,13 +17,28 @@ final class SessionLife {
   private static final long SHORTEST_SILENCE_MS = 1_000;
   private static final long LONGEST_TICK_MS = 100;
 
+  /** A leader gives up a node 9 s after a cut at the earliest, and a new leader gives each node 10 s to appear. */
+  private static final long CUT_OFF_MS = 8_000;
+  /** A leader that is cut off may still take itself for the leader for this long. */
+  private static final long STEP_DOWN_MS = 2_000;
+
   private final long leaseMs;
-  private long provedMs;
+  private volatile long provedMs;
 
   /** @param nowMs when this client sent what opened or resumed the session */
   SessionLife(long leaseMs, long nowMs) {
     this.leaseMs = leaseMs;
     provedMs = nowMs;
+  }
+
+  /**
+   * The life of a session whose host may be cut off from its cluster. Only the leader's word prolongs it. It outlasts
+   * an ordinary failover, even if the lease is shorter.
+   *
+   * @param leaseMs 0 for a client in the host's JVM
+   */
+  static SessionLife inCluster(long leaseMs, long nowMs) {
+    return new SessionLife(Math.max(CUT_OFF_MS, leaseMs - STEP_DOWN_MS), nowMs);
   }
 
   /** How long a holder may trust a lease on its own clock: 1 % and up to 100 ms less than the host gives. */
@@ -46,7 +61,12 @@ final class SessionLife {
 
   /** Whether the host may have ended the session by then. Never true without a lease: such a session ends unseen. */
   boolean mayHaveEnded(long ms) {
-    return leaseMs > 0 && silentFor(ms) >= surely(leaseMs);
+    return ms >= surelyUntilMs();
+  }
+
+  /** The first time at which the session {@link #mayHaveEnded}. */
+  long surelyUntilMs() {
+    return leaseMs > 0 ? provedMs + surely(leaseMs) : Long.MAX_VALUE;
   }
 
   /** How long the host has answered nothing by then. */

@@ -106,7 +106,8 @@ public final class Connections {
       }
       own.add(session);
     }
-    messenger.askLeader(0, new SessionMessages.Open(List.of(Described.of(session)), true)).onComplete(kept);
+    messenger.askLeader(0, new SessionMessages.Open(List.of(Described.of(session)), true)).onComplete(kept)
+        .onComplete(over -> session.announced());
     return session;
   }
 

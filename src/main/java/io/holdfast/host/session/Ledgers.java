@@ -214,6 +214,9 @@ public final class Ledgers {
     if (++looks % LOOKS_TO_ASK_ALL == 0 && !messenger.isAlone()) {
       askAboutAll();
     }
+    if (!messenger.isAlone()) {
+      own.all().filter(Session::needsConfirmation).forEach(session -> own.askAbout(session.id()));
+    }
     further().forEach(ledger -> ledger.askAbout(session -> session.lastCallHereMs() > latelyMs));
     if (messenger.partitions() > 1 && reported.isComplete() && !messenger.leads(0)) {
       reported = IdBatches.inParts(own.all().filter(Session::takeFloorNews)
@@ -233,6 +236,7 @@ public final class Ledgers {
   // ---------------------------------------------------------------- questions, and what follows from the answers
 
   private Future<?> enlist(List<String> ids) {
+    long askedMs = clock.nowMs();
     return messenger.askLeader(0, new SessionMessages.Enlist(ids)).andThen(answer -> {
       if (answer.succeeded()) {
         Set<String> ended = Set.copyOf(answer.result().ended());
@@ -241,7 +245,11 @@ public final class Ledgers {
           if (ended.contains(id)) {
             endHere(id, 0);
           } else {
-            own.presence(own.findOrAdd(id).id(), away.contains(id));
+            Session session = own.findOrAdd(id);
+            own.presence(id, away.contains(id));
+            if (!away.contains(id)) {
+              session.confirmed(askedMs);
+            }
           }
         }
       }

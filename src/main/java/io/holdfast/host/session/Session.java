@@ -55,6 +55,16 @@ public final class Session {
       return true;
     }
 
+    /** Whether this node asks the leader every second if the session lives, and calls {@link #confirmed}. */
+    default boolean needsConfirmation() {
+      return false;
+    }
+
+    /** The leader has kept the session, with its client, until after that time. Called on the core's thread. */
+    default void confirmed(long askedMs) {
+      // only a client without a connection asks
+    }
+
     /** Somebody has ended the session by hand: the client must learn it. Called on that thread, too. */
     default void ended(Denied why) {
       displaced();
@@ -109,6 +119,7 @@ public final class Session {
   private volatile Future<Void> kept = Future.succeededFuture();
   private volatile Future<Void> quiet = Future.succeededFuture();
   private volatile boolean mayBeInLog;
+  private volatile boolean isAnnounced;
   private long calls; // for people, so it may be a little behind
   private boolean isHeard; // likewise: there was a call since the last sweep
   private volatile long lastCallHereMs; // to within a sweep: calls read no clock for it
@@ -184,6 +195,21 @@ public final class Session {
   /** Null unless it is {@link Connected}. */
   public Attachment attachment() {
     return state instanceof Connected now ? now.attachment : null;
+  }
+
+  /** The message that opens it is no longer under way, so a question about it cannot overtake that message. */
+  void announced() {
+    isAnnounced = true;
+  }
+
+  boolean needsConfirmation() {
+    return isAnnounced && state instanceof Connected now && now.attachment.needsConfirmation();
+  }
+
+  void confirmed(long askedMs) {
+    if (state instanceof Connected now) {
+      now.attachment.confirmed(askedMs);
+    }
   }
 
   /** Whether all its calls so far have come over one connection, and so in their order. */

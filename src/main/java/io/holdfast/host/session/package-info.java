@@ -37,5 +37,8 @@
  *       The last attempt to reach the leader wins, and the other connections end. The leader knows only which node has
  *       a connection, so a node sends its messages about one session one at a time.
  * </ol>
+ *
+ * <p>A client in the JVM of a host has no connection whose silence would tell it that its host is cut off. So its node
+ * asks the leader about its session every second, and the client's {@code SessionLife} counts from the latest answer.
  */
 package io.holdfast.host.session;
