@@ -142,6 +142,13 @@ class LocalClientTest extends HostPerTest {
   }
 
   @Test
+  void theSessionAtASingleHostNeedsNoConfirmation() throws Exception {
+    LocalPath path = new LocalPath(host);
+    assertThat(path.confirmedUntilMs()).isEqualTo(LostHolds.NEVER);
+    path.close();
+  }
+
+  @Test
   void aLocalCallIsNotNumberedBecauseItIsNeverRepeated() throws Exception {
     List<Call> seen = new ArrayList<>();
     SharedObjects spied = SharedObjects.over(vertx, new CallPath() {
