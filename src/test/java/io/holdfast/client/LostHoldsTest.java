@@ -23,6 +23,7 @@ class LostHoldsTest {
   private final class SilentPath implements CallPath {
     private String session = "first";
     private boolean ended;
+    private long confirmedUntilMs = LostHolds.NEVER;
 
     @Override
     public String session() {
@@ -37,6 +38,16 @@ class LostHoldsTest {
     @Override
     public boolean mayHaveEnded(String id) {
       return ended || !id.equals(session);
+    }
+
+    @Override
+    public long confirmedUntilMs() {
+      return confirmedUntilMs;
+    }
+
+    @Override
+    public void giveUp(String id) {
+      ended = true;
     }
 
     @Override
@@ -65,6 +76,18 @@ class LostHoldsTest {
 
   private void pass(long ms) {
     clock.pass(ms, () -> { });
+  }
+
+  @Test
+  void aGrantAfterAnOutageWaitsBrieflyForTheConfirmationOfItsSession() {
+    path.confirmedUntilMs = clock.nowMs();
+    granted(new Grant(7, 0, 0), 20_000);
+    Future<Object> lost = lost(7);
+    pass(1_999);
+    assertThat(lost.isComplete()).isFalse();
+    pass(1);
+    assertThat(lost.result()).isEqualTo(Optional.of(HoldEnd.SESSION_ENDED));
+    assertThat(path.ended).as("the session is given up").isTrue();
   }
 
   @Test

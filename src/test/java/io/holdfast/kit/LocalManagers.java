@@ -45,8 +45,8 @@ public final class LocalManagers implements AutoCloseable {
   private synchronized void change(String address, Consumer<List<RegistrationInfo>> change) {
     List<RegistrationInfo> all = registrations.computeIfAbsent(address, first -> new CopyOnWriteArrayList<>());
     change.accept(all);
-    members.values().stream().filter(member -> member.listener.wantsUpdatesFor(address))
-        .forEach(member -> member.listener.registrationsUpdated(new RegistrationUpdateEvent(address, List.copyOf(all))));
+    members.values().stream().map(member -> member.listener).filter(listener -> listener.wantsUpdatesFor(address))
+        .forEach(listener -> listener.registrationsUpdated(new RegistrationUpdateEvent(address, List.copyOf(all))));
   }
 
   private final class Manager implements ClusterManager {

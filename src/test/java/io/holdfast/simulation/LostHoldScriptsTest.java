@@ -9,6 +9,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Wait;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
+import io.holdfast.types.Grant;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.SharedLock;
@@ -194,10 +195,12 @@ class LostHoldScriptsTest {
     script(cluster -> {
       SimulatedHost at = cluster.withoutVote();
       Holder holder = Holder.first(cluster, at, Kind.LOCK, "first");
+      SharedLock lock = holder.objects.lock("second");
+      cluster.world.await("the next lock", at.ask(host -> lock.locked()));
       cluster.stop(0);
       cluster.world.run(OUTAGE_MS);
-      Future<Supplier<Future<?>>> taken = at.ask(host -> Kind.LOCK.take.apply(holder.objects, "second"));
-      final Future<?> lost = taken.compose(granted -> granted.get());
+      Future<Optional<Grant>> taken = at.ask(host -> lock.lease(0, Wait.forever()));
+      final Future<?> lost = taken.compose(grant -> lock.lost(grant.orElseThrow()));
       cluster.consensus.holdElections(false);
       cluster.world.await("the lock", taken);
       cluster.world.run(OUTAGE_MS);
