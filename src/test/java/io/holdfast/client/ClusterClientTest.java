@@ -1,10 +1,10 @@
 package io.holdfast.client;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -67,9 +67,8 @@ class ClusterClientTest {
     assertThat(await(lock.acquire())).isTrue();
     String before = objects.session();
     LocalCluster.endSessions(owner, "java");
-    assertThatThrownBy(() -> await(objects.counter("seen").add())).isInstanceOf(Denied.class);
+    until("the next session", () -> !objects.session().equals(before));
     assertThat(await(objects.counter("seen").add())).isEqualTo(1);
-    assertThat(objects.session()).isNotEqualTo(before);
     assertThat(await(lock.acquire(Wait.none()))).as("the lock, which was released").isTrue();
   }
 

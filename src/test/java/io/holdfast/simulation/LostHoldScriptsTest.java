@@ -66,7 +66,8 @@ class LostHoldScriptsTest {
     }
 
     private static Future<Supplier<Future<?>>> watchable(HoldOperations proxy, Future<?> acquired) {
-      return acquired.compose(held -> proxy.token()).map(token -> () -> proxy.lost(token.orElseThrow(), Wait.forever()));
+      return acquired.compose(held -> proxy.token())
+          .map(token -> () -> proxy.lost(token.orElseThrow(), Wait.forever()));
     }
   }
 
