@@ -186,7 +186,7 @@ final class BeanConversion implements Conversion {
 
   private Object read(Value value) {
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
-      BeanProperties.write(tokens, value);
+      BeanProperties.write(tokens, BeanReading.withOneSpelling(type.getRawClass(), value));
       return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
     } catch (IOException e) {
       String fields = !(e instanceof JsonMappingException located) ? "" : located.getPath().stream()

@@ -30,6 +30,8 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.nio.Buffer;
@@ -38,6 +40,7 @@ import java.util.Collection;
 import java.util.EventListener;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -56,7 +59,7 @@ final class BeanReading extends NopAnnotationIntrospector {
   /** A copy of one of these would be another resource or receiver, however well its constructor fits. */
   private static final List<Class<?>> NOT_DATA = List.of(AutoCloseable.class, EventListener.class, Executor.class,
       Future.class, Iterator.class, Appendable.class, Readable.class);
-  private static final Gaps NONE = new Gaps(null, Map.of(), Map.of());
+  private static final Gaps NONE = new Gaps(null, Map.of(), Map.of(), List.of());
   private static final ClassValue<Gaps> GAPS = new ClassValue<>() {
     @Override
     protected Gaps computeValue(Class<?> type) {
@@ -72,10 +75,11 @@ final class BeanReading extends NopAnnotationIntrospector {
   /**
    * @param constructor null if Jackson needs none, or if none fits
    * @param names the properties of the fields that Jackson misses
-   * @param aliases the written names for setters and parameters that Jackson knows by the names of those fields
+   * @param aliases the written names for setters and parameters that Jackson knows by the names of those fields,
+   *     and the other spellings of the flags
    */
   private record Gaps(BeanConstructor constructor, Map<Field, WrittenProperty> names,
-      Map<Annotated, List<PropertyName>> aliases) {
+      Map<Annotated, List<PropertyName>> aliases, List<KotlinFlags.Flag> flags) {
   }
 
   private BeanReading() {
@@ -103,6 +107,20 @@ final class BeanReading extends NopAnnotationIntrospector {
   /** Returns null if Jackson makes the class by itself, or if no constructor fits. */
   static BeanConstructor constructorOf(Class<?> type) {
     return GAPS.get(type).constructor();
+  }
+
+  /** If a value has a flag in both spellings, the one that this process writes counts. Jackson would take the later. */
+  static Value withOneSpelling(Class<?> type, Value value) {
+    Value left = value;
+    for (KotlinFlags.Flag flag : GAPS.get(type).flags()) {
+      if (left instanceof DictValue dict && dict.entries().containsKey(Value.of(flag.name()))
+          && flag.others().stream().map(Value::of).anyMatch(dict.entries()::containsKey)) {
+        Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
+        flag.others().forEach(other -> entries.remove(Value.of(other)));
+        left = new DictValue(entries);
+      }
+    }
+    return left;
   }
 
   /** As {@link #instantiates}, but without asking whether the parameters can be values. */
@@ -151,11 +169,12 @@ final class BeanReading extends NopAnnotationIntrospector {
   private static Gaps gapsOf(JavaType type) {
     BeanDescription written = UNAIDED.getSerializationConfig().introspect(type);
     List<WrittenProperty> properties = WrittenProperty.allOf(written);
-    Gaps gaps = new Gaps(needsConstructor(written) ? BeanConstructor.of(type.getRawClass(), properties) : null,
-        new HashMap<>(), new HashMap<>());
+    BeanConstructor constructor = needsConstructor(written) ? BeanConstructor.of(type.getRawClass(), properties) : null;
     Map<String, BeanPropertyDefinition> read = new HashMap<>();
     UNAIDED.getDeserializationConfig().introspect(type).findProperties().stream()
         .filter(BeanPropertyDefinition::couldDeserialize).forEach(each -> read.put(each.getName(), each));
+    Gaps gaps = new Gaps(constructor, new HashMap<>(), new HashMap<>(),
+        KotlinFlags.of(UNAIDED.getSerializationConfig(), written, read.values(), constructor));
     for (WrittenProperty property : properties) {
       Field field = property.field();
       if (field == null || read.containsKey(property.name()) || isAnnotated(field)
@@ -170,7 +189,15 @@ final class BeanReading extends NopAnnotationIntrospector {
             Stream.concat(namesake.findAliases().stream(), Stream.of(new PropertyName(property.name()))).toList());
       }
     }
+    for (KotlinFlags.Flag flag : gaps.flags()) {
+      flag.mutators().forEach(mutator -> gaps.aliases().merge(mutator,
+          flag.others().stream().map(PropertyName::new).toList(), BeanReading::union));
+    }
     return gaps;
+  }
+
+  private static List<PropertyName> union(List<PropertyName> one, List<PropertyName> other) {
+    return Stream.concat(one.stream(), other.stream()).distinct().toList();
   }
 
   private static boolean needsConstructor(BeanDescription written) {
@@ -216,7 +243,10 @@ final class BeanReading extends NopAnnotationIntrospector {
     }
     Class<?> built = member instanceof AnnotatedMethod ? builtBy(member.getDeclaringClass()) : null;
     if (built == null || member.hasAnnotation(JsonAlias.class)) {
-      return GAPS.get(member.getDeclaringClass()).aliases().get(member);
+      List<PropertyName> added = GAPS.get(member.getDeclaringClass()).aliases().get(member);
+      JsonAlias own = member.getAnnotation(JsonAlias.class);
+      return added == null || own == null ? added
+          : union(Arrays.stream(own.value()).map(PropertyName::new).toList(), added);
     }
     return GAPS.get(built).names().entrySet().stream()
         .filter(missed -> missed.getKey().getName().equalsIgnoreCase(member.getName().replaceFirst("^with", "")))
