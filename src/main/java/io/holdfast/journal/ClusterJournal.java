@@ -10,6 +10,7 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.LogHeap;
+import io.holdfast.journal.files.MissingEnd;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentFile;
@@ -170,6 +171,10 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
       replica = restored;
       SchemaFile.check(disk.options().getDirectory(), replica.schema());
       disk.files().tidyArrived();
+      if (first == null) {
+        new MissingEnd(disk.files(), file).requireNone();
+        partitions.requireWholeIfOnlyCopies();
+      }
       disk.scratch().empty();
       prepareFiles(disk.files());
       disk.room().look();

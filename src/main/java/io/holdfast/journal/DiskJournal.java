@@ -4,12 +4,14 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.files.CheckpointIndex;
 import io.holdfast.journal.files.CommittedEntries;
+import io.holdfast.journal.files.EndMark;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.LogHeap;
+import io.holdfast.journal.files.MissingEnd;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentFile;
@@ -65,6 +67,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private final JournalLock lock;
   private final JournalFile file;
   private final Checkpoints checkpoints;
+  private final EndMark endMark;
   private final Consumer<ReplayProgress> progress;
   private final ExecutorService starter = Executors.newSingleThreadExecutor(JournalThreads.named("journal-start"));
   private final Promise<Void> closed = Promise.promise();
@@ -102,6 +105,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
     lock = directory.lock();
     file = directory.file();
     checkpoints = new Checkpoints(disk, () -> Checkpoints.writerOf(file, false));
+    endMark = new EndMark(disk.files());
     progress = surroundings.progress;
   }
 
@@ -141,6 +145,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
     if (!PartitionFiles.stored(disk.options().getDirectory()).isEmpty()) {
       throw BadJournal.ofPartitions();
     }
+    new MissingEnd(disk.files(), file).requireNone();
     disk.scratch().empty();
     disk.room().look();
     AtomicLong bytes = new AtomicLong(disk.files().bytes());
@@ -220,6 +225,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
 
   private void continueLog(TermIndex last, EntryReplay replayed, Replica replica) throws IOException {
     writer = new LogWriter(SegmentWriter.after(last.getIndex(), disk.files()), last.getTerm(), new Written());
+    endMark.set(last);
     disk.head().follow(replayed.protocol(), replayed.numbers());
     RecordQueue waiting = disk.queue(last.getTerm(), writer);
     snapshots = new Snapshots(disk, LogHeap.unlimited(), replayed, replica, waiting, checkpoints,
@@ -291,6 +297,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private final class Written implements LogWriter.WriteListener {
     @Override
     public void written(RecordQueue.Batch batch, TermIndex at) {
+      endMark.set(at);
       snapshots.written(batch, at);
     }
 
@@ -453,6 +460,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
           + " does not answer, so the journal is still open and "
           + "locked until this process ends: check the disk, then kill the process");
     }
+    endMark.close();
     disk.scratch().close();
     lock.close(); // last, because then another process may use the directory
     log.debug("the journal in {} is closed", disk.options().getDirectory());

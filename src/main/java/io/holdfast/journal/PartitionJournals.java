@@ -2,10 +2,13 @@ package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.files.JournalFile;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.MissingEnd;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,28 @@ final class PartitionJournals {
   void lookAtDisk() throws IOException {
     PartitionFiles.finishDeleting(options.getDirectory());
     stored = PartitionFiles.stored(options.getDirectory());
+  }
+
+  /**
+   * A host runs without a copy that it cannot open, because other hosts have the partition. Blocks.
+   *
+   * @throws BadJournal if entries are missing that no other host has
+   */
+  void requireWholeIfOnlyCopies() throws IOException {
+    for (int partition : PartitionFiles.stored(options.getDirectory())) {
+      Path copy = PartitionFiles.of(options.getDirectory(), partition);
+      LogFiles files = new LogFiles(copy);
+      MissingEnd end;
+      try {
+        end = new MissingEnd(files, JournalFile.read(copy));
+      } catch (BadJournal unfinishedOrDamaged) { // opening the copy deals with that
+        continue;
+      }
+      if (end.isOnlyCopy()) {
+        files.requireNoGap();
+        end.requireNone();
+      }
+    }
   }
 
   Set<Integer> stored() {

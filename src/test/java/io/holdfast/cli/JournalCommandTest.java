@@ -114,11 +114,11 @@ class JournalCommandTest {
     assertThat(found.err().get(0)).contains("2 problems");
     assertThat(refused("export", "x.jsonl")).contains("entry " + (good + 1)).contains("journal check");
     assertThat(directory.resolve("x.jsonl")).doesNotExist();
+    Path name = log().getFileName();
     Ended cut = done("recover", "--to", "" + good);
     assertThat(cut.out()).containsExactly("c\t4");
     assertThat(cut.err().get(0)).contains("recovered-1");
     assertThat(cut.err().get(1)).contains("after entry " + good).contains("4 facts, and an unreadable part");
-    Path name = log().getFileName();
     Path copy = Directories.walk(directory.resolve("data/journal/recovered-1"))
         .filter(file -> file.endsWith(name)).findFirst().orElseThrow();
     assertThat(Files.readAllBytes(copy)).isEqualTo(bytes);

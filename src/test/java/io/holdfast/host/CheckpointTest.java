@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.cluster.RoomActor;
@@ -270,7 +271,9 @@ class CheckpointTest {
     LogFiles.deleteAll(path(""));
     Files.move(earlier, path(""));
     Files.move(directory.resolve("later"), path("checkpoint"));
-    assertThat(start()).singleElement().asString().contains("the log has lost its end", "restore a backup");
+    assertThatThrownBy(this::start).hasMessageContainingAll("has lost its end", "the checkpoint", "journal recover");
+    LogFiles.deleteAll(path("checkpoint"));
+    start();
     requireAllThere();
   }
 

@@ -15,6 +15,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.LogHeap;
+import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
@@ -365,6 +366,43 @@ class ClusterJournalTest {
     await(torn.journal.close(), "the end of a voter");
     new LogFiles(torn.disk.resolve("journal")).cutAfter(last - 1);
     until("its last entry", new Voter(torn.disk).journal::isCurrent);
+  }
+
+  @Test
+  void theLastVoterOfAClusterRefusesALogThatHasLostItsEnd() throws Exception {
+    start(2);
+    Voter last = owner();
+    await(last.journal.setVoters(List.of(last.journal.id())), "the removal of the other voter");
+    say(2);
+    assertRefusedWithoutLastEntry(last, 0, "recover --to ");
+  }
+
+  @Test
+  void soDoesTheOnlyVoterOfAPartition() throws Exception {
+    start(1);
+    Voter host = owner();
+    ClusterJournal copy = (ClusterJournal) await(host.journal.openPartition(1, "the cluster",
+        VoterIds.ofFounder(host.journal.id(), 1)), "the partition");
+    await(copy.start(new MemoryReplica()), "its start");
+    await(copy.begin("the cluster", List.of(copy.id())), "its log");
+    until("its leader", () -> copy.current() != copy);
+    append(copy::current, Records.made("bob", 2));
+    assertRefusedWithoutLastEntry(host, 1, "recover --partition 1 --to ");
+  }
+
+  private void assertRefusedWithoutLastEntry(Voter host, int partition, String advice) throws IOException {
+    await(host.journal.close(), "the end of the voter");
+    LogFiles files = new LogFiles(PartitionFiles.of(host.disk.resolve("journal"), partition));
+    List<Long> withRecords = new ArrayList<>();
+    files.segments().get(files.segments().size() - 1).scan(entry -> {
+      if (entry.records() != null) {
+        withRecords.add(entry.index());
+      }
+    });
+    long kept = Collections.max(withRecords) - 1;
+    files.cutAfter(kept);
+    assertThatThrownBy(() -> new Voter(host.disk)).hasStackTraceContaining("lost its end")
+        .hasStackTraceContaining(advice + kept);
   }
 
   @Test

@@ -22,7 +22,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,21 @@ class JournalDamageTest extends JournalOnDisk {
     return segments.get(segments.size() - 1);
   }
 
+  /** The files that say how far the log reaches. A machine that fails during a write leaves them as they were. */
+  private Map<Path, byte[]> marks() throws IOException {
+    Map<Path, byte[]> marks = new HashMap<>();
+    for (Path file : files("last-entry|raft-meta.conf")) {
+      marks.put(file, Files.readAllBytes(file));
+    }
+    return marks;
+  }
+
+  private static void putBack(Map<Path, byte[]> marks) throws IOException {
+    for (Map.Entry<Path, byte[]> mark : marks.entrySet()) {
+      Files.write(mark.getKey(), mark.getValue());
+    }
+  }
+
   @Test
   void aLogThatIsCutAtAnyByteStartsWithWhatIsWholeBeforeTheCut() throws IOException {
     DiskJournal journal = start(new MemoryReplica());
@@ -43,7 +60,9 @@ class JournalDamageTest extends JournalOnDisk {
     Diary diary = new Diary(Records.made("ann", 1));
     await(append(journal, diary.made), "the making");
     List<Long> ends = new ArrayList<>(); // where the log ended when that many facts were kept
+    Map<Path, byte[]> beforeLast = null;
     for (int i = 1; i <= 6; i++) {
+      beforeLast = marks();
       await(append(journal, Records.said("ann", 1, i, "ann " + i)), "a turn");
       ends.add(SegmentFile.of(lastSegment()).scan(entry -> { }).end());
     }
@@ -73,6 +92,7 @@ class JournalDamageTest extends JournalOnDisk {
         Files.delete(log);
       }
       Files.write(segment, Arrays.copyOf(whole, cut));
+      putBack(beforeLast);
       MemoryReplica back = new MemoryReplica();
       DiskJournal again = start(back);
       assertThat(back.diaries.get(1L).said).as("started after a cut at %d", cut).isEqualTo(said("ann", 5));
@@ -86,12 +106,14 @@ class JournalDamageTest extends JournalOnDisk {
     DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 3);
     int end = (int) SegmentFile.of(lastSegment()).scan(entry -> { }).end();
+    Map<Path, byte[]> before = marks();
     await(append(journal, Records.said("ann", 1, 4, "w".repeat(4_000))), "a turn");
     Path segment = lastSegment();
     byte[] bytes = Files.readAllBytes(segment);
     stop(journal); // which writes another entry
     Arrays.fill(bytes, from.applyAsInt(end), Math.min(to.applyAsInt(end), bytes.length), (byte) 0);
     Files.write(segment, bytes);
+    putBack(before);
   }
 
   private void theTurnsBeforeItAreThere() throws IOException {
@@ -203,12 +225,14 @@ class JournalDamageTest extends JournalOnDisk {
     Files.move(open, closed);
     Path next = open.resolveSibling("log_inprogress_" + (scan.lastIndex() + 1));
     byte[] closedBytes = Files.readAllBytes(closed);
+    Map<Path, byte[]> before = marks();
     for (String begun : List.of("", "RaftLo", "RaftLog1", "RaftLog1\0\0\0\0", "\0".repeat(8_192),
         "RaftLog1" + "\0".repeat(8_192), "none")) {
       for (Path file : files("log_.*|torn-.*")) {
         Files.delete(file);
       }
       Files.write(closed, closedBytes);
+      putBack(before);
       if (!begun.equals("none")) {
         Files.writeString(next, begun);
       }
@@ -234,7 +258,8 @@ class JournalDamageTest extends JournalOnDisk {
     Path closed = files("log_\\d+-\\d+").get(0);
     List<Long> starts = new ArrayList<>();
     SegmentFile.of(closed).scan(entry -> starts.add(entry.at()));
-    Files.delete(lastSegment()); // nothing shows any more that something is missing, but its name
+    Files.delete(lastSegment());
+    Files.delete(files("last-entry").get(0)); // nothing shows any more that something is missing, but its name
     try (FileChannel channel = FileChannel.open(closed, StandardOpenOption.WRITE)) {
       channel.truncate(starts.get(starts.size() - 1));
     }

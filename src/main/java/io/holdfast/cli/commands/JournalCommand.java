@@ -297,12 +297,17 @@ public final class JournalCommand implements CliCommand {
         Consumer<String> problems = problem -> terminal.out().println(Terminal.oneLine(problem));
         LongConsumer read = progress(terminal, journal.bytes());
         List<Integer> partitions = journal.partitions();
-        JournalCheck.Summary found = new JournalCheck(journal, types, HostNotes::isStandIn, problems, read).run();
-        for (int each : partitions.subList(1, partitions.size())) {
+        JournalCheck.Summary found = new JournalCheck.Summary(0, 0, 0, 0, 0, 0, Set.of());
+        boolean lacksEntries = false;
+        for (int each : partitions) {
           try {
-            found = found.plus(new JournalCheck(journal.partition(each), types, HostNotes::isStandIn, problems, read)
-                .run());
+            JournalCheck check = new JournalCheck(journal.partition(each), types, HostNotes::isStandIn, problems, read);
+            found = found.plus(check.run());
+            lacksEntries |= check.lacksEntries();
           } catch (BadJournal unusable) {
+            if (each == 0) {
+              throw unusable;
+            }
             problems.accept("partition " + each + ": " + unusable.getMessage());
             found = found.plus(new JournalCheck.Summary(0, 0, 0, 0, 0, 1, Set.of()));
           }
@@ -310,7 +315,7 @@ public final class JournalCommand implements CliCommand {
         if (partitions.size() > 1) {
           terminal.say("checked this host's copies of " + named(partitions));
         }
-        if (found.problems() > 0 && Files.exists(journal.directory().resolve("checkpoint"))) {
+        if (found.problems() > 0 && !lacksEntries && Files.exists(journal.directory().resolve("checkpoint"))) {
           terminal.say("note: before you restore or cut anything, first start the host with the same version. If it "
               + "can start from its checkpoint, it repairs the journal without a loss");
         }
@@ -326,7 +331,7 @@ public final class JournalCommand implements CliCommand {
   }
 
   @Command(name = "recover", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
-      description = {"Cut the log after a given entry, for example before damage.",
+      description = {"Cut the log after a given entry, for example before damage, or accept that its end is lost.",
           "First copies the log and its snapshots to recovered-N in the same directory. Prints which objects lose how",
           "many facts. Run 'holdfast journal check' afterwards."})
   static final class Recover extends OfData {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -139,6 +140,16 @@ public record CheckpointIndex(String writer, TermIndex at, Mark upTo, Map<String
       }
     }
     return index;
+  }
+
+  /** The latest committed entry that a checkpoint of this host names. Empty if there is none that can be read. */
+  static Optional<TermIndex> lastEntry(Path directory, String node) {
+    try {
+      return Optional.of(read(directory.resolve(NAME))).filter(index -> index.writer.split(" ")[0].equals(node))
+          .map(index -> TermIndex.valueOf(index.upTo.term, index.upTo.index));
+    } catch (IOException unusable) {
+      return Optional.empty();
+    }
   }
 
   /** @throws IOException if the log may not go back as far any more */

@@ -48,6 +48,11 @@ public final class JournalWalk {
     /** Something is damaged. */
     void problem(Location at, String what);
 
+    /** Entries are missing. The location is that of the first of them. */
+    default void missing(Location at, String what) {
+      problem(at, what);
+    }
+
     /** The last entry is incomplete. The next start removes it. */
     default void torn(Location at, String what) {
       problem(at, what);
@@ -143,9 +148,10 @@ public final class JournalWalk {
     long next = from;
     for (int i = 0; i < segments.size(); i++) {
       SegmentFile segment = segments.get(i).current();
-      if (i == 0 ? segment.first() > next : segment.first() != next) {
-        visitor.problem(place(segment, 0, segment.first(), 0), "the entries from " + next + " to "
-            + (segment.first() - 1) + " are missing before it");
+      if (segment.first() > from && (i == 0 || segment.first() != next)) {
+        long first = Math.max(next, from);
+        visitor.missing(place(segment, 0, first, 0), "the entries from " + first + " to " + (segment.first() - 1)
+            + " are missing before this file");
       }
       boolean mayBeTorn = i == segments.size() - 1 && segment.isOpen();
       SegmentFile.Scan scan = segment.scan(found -> entry(segment, found));
@@ -162,6 +168,9 @@ public final class JournalWalk {
         scan = segment.scanOn(scan, found -> entry(segment, found));
       }
       next = scan.lastIndex() + 1;
+      if (i == segments.size() - 1 && scan.problem() == null && next <= segment.last()) {
+        visitor.missing(place(segment, scan.end(), next, 0), "the file ends before the last entry in its name");
+      }
       read.accept(segment.path().toFile().length());
     }
     return next - 1;

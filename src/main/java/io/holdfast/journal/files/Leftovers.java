@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The copies of former files that starts and tools leave for the operator. No host reads them. */
+/** The copies of former files that starts and tools leave for the operator. No host needs their data. */
 @ApiStatus.Internal
 public final class Leftovers {
   private Leftovers() {
@@ -18,7 +18,7 @@ public final class Leftovers {
   public static List<Path> delete(Path journal) throws IOException {
     List<Path> found = new ArrayList<>();
     find(new LogFiles(journal).directory().resolve("current"), "torn-log_.*", found);
-    find(journal, "recovered-\\d+", found);
+    found.addAll(beforeCuts(journal));
     Path divided = journal.resolveSibling(journal.getFileName() + ".divided");
     if (Files.exists(divided)) {
       found.add(divided);
@@ -30,6 +30,13 @@ public final class Leftovers {
       LogFiles.deleteAll(leftover);
       LogFiles.sync(leftover.toAbsolutePath().getParent());
     }
+    return found;
+  }
+
+  /** The copies of the log's directory that {@code journal recover} has made. */
+  static List<Path> beforeCuts(Path journal) throws IOException {
+    List<Path> found = new ArrayList<>();
+    find(journal, "recovered-\\d+", found);
     return found;
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,11 @@ public final class LogFiles {
 
   public Path directory() {
     return directory;
+  }
+
+  /** The directory of the journal. */
+  Path journal() {
+    return directory.getParent().getParent();
   }
 
   private static List<Path> list(Path directory) throws IOException {
@@ -189,6 +195,39 @@ public final class LogFiles {
         .sorted(Comparator.comparingLong(SegmentFile::first)).toList();
   }
 
+  /** The entry after the snapshot. */
+  private long firstNeeded() throws IOException {
+    Path snapshot = snapshot();
+    return snapshot == null ? 0 : at(snapshot).getIndex() + 1;
+  }
+
+  /** The segments without those that the snapshot replaces. The last one is always among them. */
+  public List<SegmentFile> neededSegments() throws IOException {
+    List<SegmentFile> segments = segments();
+    long needed = firstNeeded();
+    int first = 0;
+    while (first + 1 < segments.size() && segments.get(first + 1).first() <= needed) {
+      first++;
+    }
+    return segments.subList(first, segments.size());
+  }
+
+  /** The last entry before any gap or damage, but at least that of the snapshot, or 0. Reads the whole log. */
+  public long lastReachable() throws IOException {
+    long last = firstNeeded() - 1;
+    for (SegmentFile segment : neededSegments()) {
+      if (segment.first() > last + 1) {
+        break;
+      }
+      SegmentFile.Scan scan = segment.scan(found -> { });
+      last = Math.max(last, scan.lastIndex());
+      if (scan.problem() != null) {
+        break;
+      }
+    }
+    return Math.max(last, 0);
+  }
+
   /** The last intact entry, in the log or in the snapshot; null if there is none. */
   public TermIndex last() throws IOException {
     TermIndex[] last = {null};
@@ -275,7 +314,7 @@ public final class LogFiles {
    *
    * @throws BadJournal if they are missing
    */
-  private void requireFiles() throws IOException {
+  public void requireFiles() throws IOException {
     Path current = directory.resolve("current");
     String missing = !Files.isDirectory(directory) ? "the directory is missing"
         : segments().isEmpty() && snapshot() == null ? "its log is missing"
@@ -299,24 +338,36 @@ public final class LogFiles {
     repairTornTail(-1);
   }
 
+  /** Judges by the names of the segments. @throws BadJournal if one is missing before the last */
+  public void requireNoGap() throws IOException {
+    long next = firstNeeded();
+    for (SegmentFile segment : neededSegments()) {
+      if (segment.first() > next) {
+        throw gapBefore(segment, next);
+      }
+      next = segment.isOpen() ? Long.MAX_VALUE : segment.last() + 1;
+    }
+  }
+
+  private BadJournal gapBefore(SegmentFile segment, long next) throws IOException {
+    return RecoverAdvice.refusal(this, "the log in " + segment.path().getParent() + " lacks the entries from " + next
+        + " to " + (segment.first() - 1));
+  }
+
   private void repairTornTail(long from) throws IOException {
-    Path snapshot = snapshot();
-    long next = snapshot == null ? 0 : at(snapshot).getIndex() + 1;
-    List<SegmentFile> segments = segments();
+    long next = firstNeeded();
+    List<SegmentFile> segments = neededSegments();
     for (int i = 0; i < segments.size(); i++) {
       SegmentFile segment = segments.get(i);
       if (i == 0 ? segment.first() > next : segment.first() != next) {
-        throw new BadJournal("the log in " + segment.path().getParent() + " lacks the entries from " + next + " to "
-            + (segment.first() - 1) + "; restore the missing files from a backup");
+        throw gapBefore(segment, next);
       } else if (!segment.isOpen() && segment.last() < from) {
         next = segment.last() + 1;
         continue;
       }
       SegmentFile.Scan scan = segment.scan(entry -> { });
       if (scan.problem() != null && !(scan.torn() && i == segments.size() - 1 && segment.isOpen())) {
-        throw new BadJournal(scan.problem() + ". Nothing was changed. Run 'holdfast journal check', then restore the "
-            + "file from a backup, or cut the log before the damage with 'holdfast journal recover --to "
-            + scan.lastIndex() + "', which keeps a copy of what it removes");
+        throw RecoverAdvice.refusal(this, scan.problem());
       }
       if (scan.problem() != null) {
         Path copy = cutOff(segment, scan.end());
@@ -324,15 +375,36 @@ public final class LogFiles {
             + "been removed; {} is a copy that still has it, and may be deleted", scan.problem(), copy);
       }
       if (!segment.isOpen() && scan.lastIndex() != segment.last()) {
-        throw new BadJournal(segment.path() + " ends with entry " + scan.lastIndex() + ", not with the one in its "
-            + "name; restore the file from a backup");
+        throw RecoverAdvice.refusal(this, segment.path() + " ends with entry " + scan.lastIndex()
+            + ", not with the one in its name");
       }
       next = scan.lastIndex() + 1;
     }
+    deleteReplacedIfFlawed(segments.size(), from);
     if (!segments.isEmpty()) { // a killed host may have written entries without forcing them to the disk
       Path last = segments.get(segments.size() - 1).path();
       sync(last);
       sync(last.getParent());
+    }
+  }
+
+  /** Ratis reads the segments that the snapshot replaces too, and fails at a gap or at damage. */
+  private void deleteReplacedIfFlawed(int needed, long from) throws IOException {
+    List<SegmentFile> all = segments();
+    List<SegmentFile> replaced = all.subList(0, all.size() - needed);
+    boolean isFlawed = false;
+    for (int i = 0; i < replaced.size() && !isFlawed; i++) {
+      SegmentFile segment = replaced.get(i);
+      isFlawed = all.get(i + 1).first() != segment.last() + 1
+          || segment.last() >= from && !segment.verify(Long.MAX_VALUE).equals(OptionalLong.of(segment.last()));
+    }
+    if (isFlawed) {
+      SnapshotFile.verify(snapshot(), bytes -> { });
+      for (SegmentFile segment : replaced) {
+        Files.delete(segment.path());
+      }
+      log.warn("old segments of the log in {} were missing or damaged. No data is lost, because the snapshot replaces "
+          + "them; check the disk", directory);
     }
   }
 

@@ -16,12 +16,20 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PartitionFiles {
   private static final String DIRECTORY = "partitions";
   private static final String DELETED = ".deleted";
+  private static final String NUMBER = "[1-9]\\d{0,3}";
 
   private PartitionFiles() {
   }
 
   public static Path of(Path journal, int partition) {
     return partition == 0 ? journal : journal.resolve(DIRECTORY).resolve(String.valueOf(partition));
+  }
+
+  /** The partition whose copy is in this directory. */
+  static int numberOf(Path copy) {
+    String name = String.valueOf(copy.getFileName());
+    return name.matches(NUMBER) && copy.getParent() != null && copy.getParent().endsWith(DIRECTORY)
+        ? Integer.parseInt(name) : 0;
   }
 
   /** What the paths of its files begin with, relative to the journal. */
@@ -32,7 +40,7 @@ public final class PartitionFiles {
   /** Those of which there are files, in order. Partition 0 is not among them. */
   public static Set<Integer> stored(Path journal) throws IOException {
     return list(journal).stream().map(copy -> copy.getFileName().toString())
-        .filter(name -> name.matches("[1-9]\\d{0,3}")).map(Integer::valueOf)
+        .filter(name -> name.matches(NUMBER)).map(Integer::valueOf)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 /** Scratch files on a disk. A file of facts has each one after its length; the checksum stays in the heap. */
 @ApiStatus.Internal
 public final class ScratchDirectory implements Scratch, AutoCloseable {
+  static final String CHECKPOINT = "checkpoint";
   private static final Logger log = LoggerFactory.getLogger(ScratchDirectory.class);
   private static final long IDLE_SECONDS = 10;
   private static final String FACTS = "facts";
@@ -185,7 +186,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
 
   /** The directory of the checkpoint. It is not within this one, which earlier versions could not empty then. */
   public Path checkpoint() {
-    return directory.resolveSibling("checkpoint");
+    return directory.resolveSibling(CHECKPOINT);
   }
 
   // ---------------------------------------------------------------- files of facts

@@ -65,8 +65,9 @@ public final class VoterFiles {
    */
   public TermIndex beginTerm(List<String> names) throws IOException {
     TermIndex last = files.last();
-    if (last == null) {
-      return begin(names);
+    if (last == null) { // a cut may have left nothing but the term
+      DurableFiles.createDirectories(files.directory().resolve("sm"));
+      return beginAt(TermIndex.valueOf(votedTerm().orElse(0) + 1, 0), names);
     }
     if (closeLastSegment() < last.getIndex()) { // the snapshot is ahead, and a log must have no gap
       for (SegmentFile replaced : files.segments()) {
@@ -120,12 +121,21 @@ public final class VoterFiles {
    * way, and a change that the log has but that was not applied. Empty if there is no log.
    */
   public List<String> latestVoters() throws IOException {
-    LogEntryProto applied = LogEntryProto.parseFrom(Files.exists(voters) ? Files.readAllBytes(voters) : new byte[0]);
+    LogEntryProto applied = applied();
     LogEntryProto logged = votersInLog();
     RaftConfigurationProto latest = (logged != null && logged.getIndex() > applied.getIndex() ? logged : applied)
         .getConfigurationEntry();
     return Stream.concat(latest.getPeersList().stream(), latest.getOldPeersList().stream())
         .map(peer -> peer.getId().toStringUtf8()).distinct().toList();
+  }
+
+  private LogEntryProto applied() throws IOException {
+    return LogEntryProto.parseFrom(Files.exists(voters) ? Files.readAllBytes(voters) : new byte[0]);
+  }
+
+  /** The entry that has named the {@link LogFiles#voters}. */
+  TermIndex appliedAt() throws IOException {
+    return TermIndex.valueOf(applied());
   }
 
   private void writeVote(long term) throws IOException {
@@ -142,8 +152,17 @@ public final class VoterFiles {
   }
 
   private OptionalLong votedTerm() throws IOException {
+    return termIn(files.directory());
+  }
+
+  /** The term that the directory of a log knows, or a copy of that directory. */
+  static OptionalLong termIn(Path directory) throws IOException {
+    Path file = directory.resolve("current").resolve("raft-meta");
+    if (!Files.exists(file)) {
+      return OptionalLong.empty();
+    }
     Properties contents = new Properties();
-    try (Reader reader = Files.newBufferedReader(vote, StandardCharsets.UTF_8)) {
+    try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
       contents.load(reader);
     }
     return contents.getProperty(TERM, "").matches("\\d{1,18}") && contents.containsKey(VOTE)

@@ -50,6 +50,11 @@ public final class Ownership {
     return snapshots;
   }
 
+  /** Whether this host is the only voter, so that each committed entry is on its disk and on no other. */
+  boolean isAlone() {
+    return division.getRaftConf().getAllPeers().stream().allMatch(peer -> peer.getId().equals(division.getId()));
+  }
+
   private void submit(byte[] entry) {
     RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(client)
         .setServerId(division.getId()).setGroupId(division.getGroup().getGroupId()).setCallId(++calls)

@@ -1,6 +1,7 @@
 package io.holdfast.journal.raft;
 
 import io.holdfast.journal.Replica;
+import io.holdfast.journal.files.EndMark;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogDamage;
@@ -60,6 +61,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   private final JournalDisk disk;
   private final LogFiles files;
+  private final EndMark endMark;
   private final Replica replica;
   private final VoterServer server;
   private final HandOver handOver;
@@ -91,6 +93,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       Checkpoints checkpoints, Executor worker, Runnable whenVoter) {
     this.disk = disk;
     files = disk.files();
+    endMark = new EndMark(files);
     this.replica = replica;
     this.server = server;
     unapplied = new UnappliedEntries(server.heap().segmentBytes());
@@ -255,6 +258,9 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       RecordQueue.Batch own = now == null ? null : now.stored(entry);
       updateLastAppliedTermIndex(TermIndex.valueOf(entry));
       if (own != null) {
+        if (now.isAlone()) {
+          endMark.set(TermIndex.valueOf(entry));
+        }
         now.snapshots().written(own, TermIndex.valueOf(entry));
       } else {
         replay.entry(entry);
@@ -360,6 +366,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     server.heap().setEntries(0);
     Optional.ofNullable(askedReplay.get()).ifPresent(asked -> asked.complete(false));
     replica.logClosed();
+    endMark.close();
     super.close();
   }
 

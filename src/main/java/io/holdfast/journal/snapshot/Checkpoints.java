@@ -169,7 +169,7 @@ public final class Checkpoints {
       if (!deleteUnlessNeeded()) {
         log.error("the checkpoint in {} cannot be used, because {}. It is kept, because the journal is damaged: if you "
             + "can remove that cause, the next start repairs the journal", finished.getParent(), e.getMessage());
-      } else if (e instanceof CheckpointIndex.LostEnd) { // no refusal, because an operator may have cut the log
+      } else if (e instanceof CheckpointIndex.LostEnd) { // MissingEnd has refused the start if it could know
         log.warn("the checkpoint in {} was deleted, because {}. That is expected after 'holdfast journal recover', and "
             + "a follower gets the entries from its leader. Otherwise acknowledged changes are lost: stop this host, "
             + "and restore a backup", finished.getParent(), e.getMessage());

@@ -3,6 +3,7 @@ package io.holdfast.journal.tools;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.JournalWalk.Location;
+import io.holdfast.journal.files.RecoverAdvice;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.FactCodec;
@@ -20,9 +21,12 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.ValueJson;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,7 +44,6 @@ public final class JournalCheck {
   private final Predicate<Made> isStandIn;
   private final Consumer<String> problems;
   private final LongConsumer read;
-  private final boolean namesPartition;
 
   private final Set<String> sessions = new HashSet<>();
   private final Set<String> unknownTypes = new TreeSet<>();
@@ -49,6 +52,9 @@ public final class JournalCheck {
   private long entries;
   private long bytes;
   private long found;
+  private boolean lacksEnd;
+  private boolean lacksEntries;
+  private long reachable = -1; // the last entry at which the log can be cut; -1 until a problem needs it
 
   /**
    * The result of a check.
@@ -86,7 +92,6 @@ public final class JournalCheck {
     this.isStandIn = isStandIn;
     this.problems = problems;
     this.read = read;
-    namesPartition = journal.partition() > 0 || journal.partitions().size() > 1;
   }
 
   public Summary run() {
@@ -99,8 +104,18 @@ public final class JournalCheck {
     }
     Checking checking = new Checking();
     try {
+      Optional<String> missingEnd = journal.missingEnd().find();
+      lacksEnd = missingEnd.isPresent();
       new JournalWalk(journal.files(), checking, this::read).go();
-    } catch (IOException e) {
+      if (lacksEnd) {
+        lacksEntries = true;
+        report(missingEnd.get() + "; restore the log from a backup, or accept the loss: " + recover(Long.MAX_VALUE));
+      } else {
+        journal.requireFiles();
+      }
+    } catch (BadJournal e) {
+      report(e.getMessage());
+    } catch (IOException | UncheckedIOException e) {
       report("the journal cannot be read (" + e + "); check the disk, or restore the journal from a backup");
     }
     checking.end();
@@ -112,9 +127,31 @@ public final class JournalCheck {
     read.accept(count);
   }
 
+  /** Whether the run has found that entries of the log are missing. No start repairs that. */
+  public boolean lacksEntries() {
+    return lacksEntries;
+  }
+
   private String recoverBefore(Location at) {
-    return "holdfast journal recover " + (namesPartition ? "--partition " + journal.partition() + " " : "") + "--to "
-        + (at.index() - 1);
+    return recover(Math.max(0, at.index() - 1));
+  }
+
+  /** The log cannot be cut behind its first problem, so later problems get the same advice. */
+  private String recover(long atMost) {
+    try {
+      reachable = reachable >= 0 ? reachable : journal.files().lastReachable();
+      return RecoverAdvice.command(journal.files(), Math.min(atMost, reachable));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean isNeeded(Path segment) {
+    try {
+      return journal.files().neededSegments().stream().anyMatch(each -> each.path().equals(segment));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void report(String what) {
@@ -154,20 +191,30 @@ public final class JournalCheck {
     public void problem(Location at, String what) {
       String next = at.inSnapshot()
           ? "restore this file from a backup: the log before it has been deleted"
-          : !at.counts() ? "this entry is no longer needed; the next snapshot deletes it"
-          : "restore this file from a backup, or cut the log before it: " + recoverBefore(at);
+          : !isNeeded(at.file()) ? "this file is no longer needed; the next start or snapshot deletes it"
+          : "restore this file from a backup, or cut the log before it: "
+          + (at.counts() ? recoverBefore(at) : recover(Long.MAX_VALUE));
       report(at + ": " + what + "; " + next);
     }
 
     @Override
+    public void missing(Location at, String what) {
+      lacksEntries = true;
+      report(at.file() + ": " + what + "; restore the log from a backup, or accept the loss: "
+          + recover(Long.MAX_VALUE));
+    }
+
+    @Override
     public void torn(Location at, String what) {
-      report(at + ": " + what + "; the host or the machine failed while writing it, so it was never "
-          + "acknowledged: the next start copies it and cuts it off");
+      if (!lacksEnd) {
+        report(at + ": " + what + "; the host or the machine failed while writing it, so it was never "
+            + "acknowledged: the next start copies it and cuts it off");
+      }
     }
 
     @Override
     public void record(Location at, StoredRecord record) {
-      if (!at.counts()) {
+      if (!at.counts() || lacksEntries) { // after a gap, each history would seem broken
         return; // it could be decoded, which is enough
       }
       if (record instanceof Kept kept) {
@@ -262,7 +309,7 @@ public final class JournalCheck {
       lives.forEach((incarnation, life) -> {
         if (!life.over && life.made != null) {
           objects++;
-        } else if (!life.over) {
+        } else if (!life.over && !lacksEntries) {
           report(life.from + ", incarnation " + incarnation + ": it has facts of an object whose "
               + "creation is missing; restore the journal from a backup");
         }

@@ -81,36 +81,42 @@ public final class JournalCut {
           + (snapshot == null ? "" : "; earlier entries are only in the snapshot " + snapshot.getFileName())
           + ". Choose --to " + from + " or higher");
     }
-    long last = lastThatCanBeReached(segments, from);
+    long last = files.lastReachable();
     if (to > last) {
       throw new BadJournal("cannot cut the log at entry " + to + ": its last readable entry is " + last
           + ". Choose --to " + from + " to " + last);
     }
     Losing losing = new Losing(kept);
     new JournalWalk(files, losing, read -> { }).go();
+    losing.unreadable |= journal.missingEnd().find().isPresent();
     if (losing.entries == 0 && !losing.unreadable && to == last) {
       throw new BadJournal("the log already ends with entry " + to + "; there is nothing to cut off");
     }
     Path copy = copy();
     journal.leaveCluster(); // first, so that no host starts there with a part of its log
     cut(segments);
+    journal.missingEnd().accept();
     return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable, losing.numbers,
         losing.overlapsSnapshot());
   }
 
   /**
-   * Adds records after the cut. They get a new term, so that no checkpoint or archive takes them for removed entries.
+   * Begins a new term after the cut, so that no checkpoint or archive takes its entries for removed ones, and adds
+   * records.
    *
    * @param numbers where incarnations and fencing tokens go on; empty to leave them
    * @return false if there is nothing to add, or if no host could start with this log
    */
   public boolean append(List<StoredRecord> records, OptionalLong numbers) throws IOException {
     boolean canStart = !keepsDamage && journal.partition() == 0 && journal.voters().size() <= 1;
-    if (!canStart || records.isEmpty() && numbers.isEmpty()) {
+    if (!canStart) {
       return false;
     }
     EntryReplay replay = new EntryReplay(files, record -> { }, read -> { });
     TermIndex first = LoneLog.open(files, replay);
+    if (records.isEmpty() && numbers.isEmpty()) {
+      return false;
+    }
     long term = first.getTerm();
     LogHead head = new LogHead(replay.protocol(), numbers.orElse(replay.numbers()));
     try (SegmentWriter log = SegmentWriter.after(first.getIndex(), files)) {
@@ -122,21 +128,6 @@ public final class JournalCut {
       }
     }
     return true;
-  }
-
-  private static long lastThatCanBeReached(List<SegmentFile> segments, long from) throws IOException {
-    long last = from;
-    for (SegmentFile segment : segments) {
-      if (segment.first() > last + 1) {
-        break;
-      }
-      SegmentFile.Scan scan = segment.scan(found -> { });
-      last = Math.max(last, scan.lastIndex());
-      if (scan.problem() != null) {
-        break;
-      }
-    }
-    return last;
   }
 
   // ---------------------------------------------------------------- the copy
@@ -168,30 +159,32 @@ public final class JournalCut {
   private void cut(List<SegmentFile> segments) throws IOException {
     for (int i = segments.size() - 1; i >= 0; i--) { // the last first, so the rest is always a valid log
       SegmentFile segment = segments.get(i);
-      if (segment.first() > to) {
-        Files.delete(segment.path());
-        LogFiles.sync(segment.path().getParent());
-      } else {
-        cutWithin(segment);
+      if (segment.first() <= to && cutWithin(segment)) {
         return;
       }
+      Files.delete(segment.path());
+      LogFiles.sync(segment.path().getParent());
     }
   }
 
-  private void cutWithin(SegmentFile segment) throws IOException {
+  /** Returns false if the segment lacks the entry to keep. Then only the snapshot has it, or nothing stays. */
+  private boolean cutWithin(SegmentFile segment) throws IOException {
     long[] end = {0};
     SegmentFile.Scan scan = segment.scan(found -> {
       if (found.index() == to) {
         end[0] = found.end();
       }
     });
-    if (scan.problem() == null && scan.lastIndex() == to) {
-      return;
+    if (end[0] == 0) {
+      return false;
+    } else if (scan.problem() == null && scan.lastIndex() == to && segment.last() <= to) {
+      return true;
     }
     Path open = segment.isOpen() ? segment.path()
         : segment.path().resolveSibling(SegmentFile.openName(segment.first()));
     DurableFiles.rename(segment.path(), open); // its name no longer says where it ends
     LogFiles.truncate(open, end[0]);
+    return true;
   }
 
   // ---------------------------------------------------------------- what is lost
@@ -257,8 +250,9 @@ public final class JournalCut {
 
     @Override
     public void problem(Location at, String what) {
-      unreadable |= !at.inSnapshot() && at.index() > to;
-      keepsDamage |= at.counts() && at.index() <= to;
+      boolean isRemoved = !at.inSnapshot() && (at.index() > to || at.index() == 0 || !at.counts());
+      unreadable |= isRemoved;
+      keepsDamage |= at.counts() && !isRemoved;
     }
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.MissingEnd;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.FactCodec;
@@ -131,6 +132,17 @@ public final class StoppedJournal implements Closeable {
     return new LogFiles(directory);
   }
 
+  MissingEnd missingEnd() {
+    return new MissingEnd(files(), file);
+  }
+
+  /** @throws BadJournal if a start would miss the log, or a file beside it */
+  void requireFiles() throws IOException {
+    if (file.begun()) {
+      files().requireFiles();
+    }
+  }
+
   /** The facts of all types that the journal may contain, with their form, from {@code schema.json}. */
   public Map<String, Map<String, Map<String, String>>> schema() throws IOException {
     return SchemaFile.of(directory);
@@ -157,6 +169,7 @@ public final class StoppedJournal implements Closeable {
   public long replay(Map<String, FactCodec> types, Consumer<StoredRecord> records, LongConsumer read) {
     try {
       SchemaFile.requireReadable(directory, types);
+      missingEnd().requireNone();
       long[] numbers = {0};
       JournalWalk.replay(files(), Long.MAX_VALUE, entry -> numbers[0] = Math.max(numbers[0], entry.numbers()),
           records, read);
