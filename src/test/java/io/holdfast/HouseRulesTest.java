@@ -238,7 +238,7 @@ class HouseRulesTest {
     assertThat(classesWith("^(?!.*\\bdraft\\b).*(\\bFiles\\.(write\\w*|copy|newOutputStream|newBufferedWriter)\\("
         + "|new File(OutputStream|Writer)\\(|OpenOption\\.CREATE)")).as("write a draft, and give it to DurableFiles")
         .isSubsetOf("DurableFiles", "WorkDirectory", "Rehearsal",
-            "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", // the log has rules of its own
+            "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", "EndMark", // the log has rules of its own
             "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", "FlushLog", // caches
             "ForcedExit", // standard error
             "JournalDownload", "ExportRuns", "JournalCut", "ClusterDirectories", "WorkerCommand"); // in a WorkDirectory

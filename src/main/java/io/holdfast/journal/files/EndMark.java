@@ -84,8 +84,9 @@ public final class EndMark implements AutoCloseable {
   public synchronized void close() {
     isClosed = true;
     if (channel != null && channel.isOpen()) {
-      try (FileChannel closing = channel) {
-        closing.force(true);
+      try {
+        channel.close();
+        LogFiles.sync(file);
         LogFiles.sync(file.getParent());
       } catch (IOException e) {
         log.debug("{} was not forced to the disk", file, e);
