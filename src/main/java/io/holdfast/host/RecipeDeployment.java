@@ -30,7 +30,8 @@ final class RecipeDeployment {
           if (slot.lacksHost()) {
             context.setTimer(SAY_AFTER_MS, late -> {
               if (slot.lacksHost()) {
-                log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start", recipe.name());
+                log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start",
+                    recipe.name());
               }
             });
           }

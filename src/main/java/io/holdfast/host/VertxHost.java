@@ -147,7 +147,8 @@ public final class VertxHost implements Shareable {
 
   /** The host, if a client has started it and nobody has taken it over. */
   Optional<Host> ofClients() {
-    return Optional.ofNullable(clients.get()).flatMap(waiting -> host().filter(waiting::owns)).filter(Host::isCallsOnly);
+    return Optional.ofNullable(clients.get()).flatMap(waiting -> host().filter(waiting::owns))
+        .filter(Host::isCallsOnly);
   }
 
   // ---------------------------------------------------------------- verticles that share a server

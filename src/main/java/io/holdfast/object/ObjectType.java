@@ -126,8 +126,8 @@ public final class ObjectType {
   /** The type of a singleton or durable object while it has no instance, and so no operations. */
   @ApiStatus.Internal
   public static ObjectType ofStanding(String name) {
-    return new ObjectType(new TypeModel(name, "", StandingInstance.class, List.of()), Options.none(name), STANDING_FACTS,
-        null, Lifetime.RESTART);
+    return new ObjectType(new TypeModel(name, "", StandingInstance.class, List.of()), Options.none(name),
+        STANDING_FACTS, null, Lifetime.RESTART);
   }
 
   /** The same with the operations of its class. Throws as {@link #ofPlainClass} does. */

@@ -219,7 +219,7 @@ class DurableObjectTest {
   void aFurtherDeploymentSharesTheInstanceAndSucceedsIt() {
     restart();
     String first = deploy(BOB);
-    await(vertx.deployVerticle(() -> BOB, new DeploymentOptions().setInstances(2)));
+    await(vertx.deployVerticle(() -> BOB.reading(), new DeploymentOptions().setInstances(2)));
     call("raise", 1);
     assertThat(call("calls")).isEqualTo(Value.of(1));
     await(vertx.undeploy(first));

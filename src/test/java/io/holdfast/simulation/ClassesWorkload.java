@@ -150,6 +150,7 @@ final class ClassesWorkload extends Workload {
   void check(SimulatedClient client) {
     List.of(REGISTERED, DURABLE).forEach(name -> world.await("a read of " + name, read(client, name)));
     world.until("only the leader has the singleton", Scene.HEALING_MS, () -> withSingleton.stream()
-        .filter(SimulatedHost::runs).toList().equals(List.of(cluster.leader(promises.layout().partitionOf(SINGLETON)))));
+        .filter(SimulatedHost::runs).toList()
+        .equals(List.of(cluster.leader(promises.layout().partitionOf(SINGLETON)))));
   }
 }

@@ -54,7 +54,12 @@ class StandingScriptsTest {
     Feed(SimulatedHost at) {
       made.add(at);
       open++;
-      at.host().vertx().setPeriodic(100, tick -> ticked.add(at));
+      tick(at);
+    }
+
+    private void tick(SimulatedHost at) {
+      ticked.add(at);
+      at.host().vertx().setTimer(100, next -> tick(at));
     }
 
     public int raise(int more) {
@@ -112,11 +117,11 @@ class StandingScriptsTest {
   void allDeployAtOnceAndOnlyTheLeaderCallsTheFactory() {
     script(1, cluster -> {
       deployOnVoters(cluster, this::employee);
+      SimulatedClient client = cluster.client(cluster.withoutVote(), 60_000);
       assertThat(raise(cluster)).isEqualTo(Value.of(1001));
       SimulatedHost first = cluster.leader();
       first.kill();
-      cluster.world.run(10);
-      assertThat(raise(cluster)).isEqualTo(Value.of(1002));
+      assertThat(cluster.world.await("a raise", client.call(BOB, "raise", Value.of(1)))).isEqualTo(Value.of(1002));
       assertThat(made).containsExactly(first, cluster.leader());
       DictValue described = (DictValue) cluster.world.await("a description",
           cluster.withoutVote().call(Caller.anonymous(), BOB, "describe"));

@@ -75,6 +75,8 @@ public final class ClusterDirectory implements Directory {
   private final ClusterControl control;
   private final ClusterBackups backups;
   private long obstructedLooks;
+  private Future<Void> announcement = Future.succeededFuture();
+  private Future<Void> nextAnnouncement; // null unless one waits for that
 
   /** Gives the sender's anonymous objects that those of the receiver, or its clients, refer to. */
   @Message.Topic("name.needed")
@@ -429,6 +431,23 @@ public final class ClusterDirectory implements Directory {
       }
     });
     return offers;
+  }
+
+  @Override
+  public Future<Void> announceOffers() {
+    return clock.ask(() -> {
+      if (nextAnnouncement == null) { // a program may deploy hundreds at once
+        Promise<Void> told = Promise.promise();
+        nextAnnouncement = told.future();
+        announcement.onComplete(earlier -> clock.run(() -> {
+          announcement = told.future();
+          nextAnnouncement = null;
+          classes.read();
+          peers.greetAll().onComplete(told);
+        }));
+      }
+      return nextAnnouncement;
+    });
   }
 
   @Override

@@ -132,6 +132,11 @@ public interface Directory extends Messenger {
     return Map.of();
   }
 
+  /** Tells the other nodes what this one offers now. Does not wait long for them. */
+  default Future<Void> announceOffers() {
+    return Future.succeededFuture();
+  }
+
   /** Routes a call anew, because its object has left this node. Returns false if there is no other. */
   default boolean routeAgain(Call call) {
     return false;

@@ -129,7 +129,8 @@ public final class RecipeObjects implements Recipes.Runner {
     host.partitions().loadDormant();
     standing.keepTrying(keyOf(name), () -> make(name));
     return make(name).recover(why -> StandingObjects.mayPass(why) ? Future.succeededFuture() : Future.failedFuture(why))
-        .compose(made -> here(name)).compose(object -> object == null ? requireOwnName(recipe) : begin(name, object));
+        .compose(made -> directory.announceOffers()).compose(told -> here(name))
+        .compose(object -> object == null ? requireOwnName(recipe) : begin(name, object));
   }
 
   /** A declaration of the settings may have the name, too. */
@@ -182,7 +183,7 @@ public final class RecipeObjects implements Recipes.Runner {
     if (recipes.find(name) == null) {
       standing.forget(keyOf(name));
     }
-    return withdraw(name);
+    return directory.announceOffers().transform(told -> withdraw(name));
   }
 
   private Future<Void> withdraw(String name) {
@@ -205,7 +206,7 @@ public final class RecipeObjects implements Recipes.Runner {
       return Future.succeededFuture();
     }
     isLeaving = true;
-    return Future.join(names.stream().map(this::withdraw).toList());
+    return directory.announceOffers().transform(told -> Future.join(names.stream().map(this::withdraw).toList()));
   }
 
   // ---------------------------------------------------------------- making them

@@ -30,7 +30,7 @@ public record MethodForm(Method method, String name, TypeBindings variables, Lis
    */
   public static MethodForm of(JavaType owner, Method method, Conversions arguments,
       Function<JavaType, Conversion> results) {
-    TypeBindings variables = owner.findSuperType(method.getDeclaringClass()).getBindings();
+    TypeBindings variables = supertype(owner, method.getDeclaringClass()).getBindings();
     return new MethodForm(method, Names.snakeCase(method.getName()), variables,
         Stream.of(method.getParameters()).map(each -> conversionOf(each, arguments, variables)).toList(),
         results.apply(resolve(owner, method, method.getGenericReturnType())));
@@ -39,7 +39,17 @@ public record MethodForm(Method method, String name, TypeBindings variables, Lis
   /** A type in the declaration of a method, as this class sees it. */
   public static JavaType resolve(JavaType owner, Method method, Type declared) {
     return TypeFactory.defaultInstance().resolveMemberType(declared,
-        owner.findSuperType(method.getDeclaringClass()).getBindings());
+        supertype(owner, method.getDeclaringClass()).getBindings());
+  }
+
+  /** Jackson may have cached a type whose supertype is a placeholder, if that names the type in its own arguments. */
+  private static JavaType supertype(JavaType owner, Class<?> wanted) {
+    JavaType found = owner.findSuperType(wanted);
+    return found != null ? found : Stream.concat(Stream.ofNullable(owner.getRawClass().getGenericSuperclass()),
+        Stream.of(owner.getRawClass().getGenericInterfaces()))
+        .map(each -> TypeFactory.defaultInstance().resolveMemberType(each, owner.getBindings()))
+        .filter(each -> wanted.isAssignableFrom(each.getRawClass())).findFirst().map(each -> supertype(each, wanted))
+        .orElseGet(() -> TypeFactory.defaultInstance().constructType(wanted));
   }
 
   /** What a Future of this type completes with; any other type is returned as it is. */

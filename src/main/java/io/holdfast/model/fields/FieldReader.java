@@ -261,7 +261,8 @@ final class FieldReader {
 
   private Object scalar(Value stored, Scalar written, JavaType declared) {
     Class<?> wanted = FieldLayouts.boxed(declared.getRawClass());
-    Scalar scalar = !wanted.isAssignableFrom(written.type()) && layouts.of(wanted) instanceof Scalar own ? own : written;
+    Scalar scalar = !wanted.isAssignableFrom(written.type()) && layouts.of(wanted) instanceof Scalar own ? own
+        : written;
     try {
       return scalar.read().apply(stored);
     } catch (UnfitField unfit) {

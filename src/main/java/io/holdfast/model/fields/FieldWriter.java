@@ -222,7 +222,8 @@ final class FieldWriter {
       progress.remove(object);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
-    } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null && !(object instanceof Record)) {
+    } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null
+        && !(object instanceof Record)) {
       deep.add(new DeepObject(object, table));
       reference(SAME, Value.of(idOf(object)));
       return true;
@@ -232,7 +233,8 @@ final class FieldWriter {
 
   private static boolean hasData(Object object, FieldLayout layout) {
     return layout instanceof ObjectLayout own ? !own.isAnonymous && (own.base != null || !own.slots.isEmpty())
-        : layout instanceof OfArray ? Array.getLength(object) > 0 : layout instanceof Items || layout instanceof Holding;
+        : layout instanceof OfArray ? Array.getLength(object) > 0
+        : layout instanceof Items || layout instanceof Holding;
   }
 
   private long idOf(Object object) {
@@ -563,7 +565,8 @@ final class FieldWriter {
       return false;
     } else if (own == null || own instanceof Scalar) {
       return true;
-    } else if (made != null && made.pathOf(value) != null || own instanceof Given && layouts.constantName(value) != null) {
+    } else if (made != null && made.pathOf(value) != null
+        || own instanceof Given && layouts.constantName(value) != null) {
       return false;
     }
     Object sample = owner instanceof Record ? null : constructors.sample(layout, owner);

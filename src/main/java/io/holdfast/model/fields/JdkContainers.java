@@ -73,7 +73,8 @@ final class JdkContainers {
     ruled(LinkedBlockingQueue.class, JdkContainers::capacity, most -> new LinkedBlockingQueue<>(room(most)));
     ruled(LinkedBlockingDeque.class, JdkContainers::capacity, most -> new LinkedBlockingDeque<>(room(most)));
     ruled(ArrayBlockingQueue.class, JdkContainers::capacity, most -> new ArrayBlockingQueue<>((Integer) most));
-    ruled(LinkedHashMap.class, JdkContainers::accessOrder, byAccess -> new LinkedHashMap<>(16, 0.75f, byAccess != null));
+    ruled(LinkedHashMap.class, JdkContainers::accessOrder,
+        byAccess -> new LinkedHashMap<>(16, 0.75f, byAccess != null));
     ruled(EnumMap.class, JdkContainers::enumOfKeys, type -> new EnumMap<>((Class) type));
     ruled(Properties.class, JdkContainers::requireNoDefaults, none -> new Properties());
     add(new Items(EnumSet.class.getName(), false, JdkContainers::enumOfMembers, type -> EnumSet.noneOf((Class) type),
@@ -134,7 +135,8 @@ final class JdkContainers {
 
   /** Returns null for the natural order, and for any other object. */
   static Comparator<?> comparatorOf(Object items) {
-    return items instanceof SortedSet<?> set ? set.comparator() : items instanceof SortedMap<?, ?> map ? map.comparator()
+    return items instanceof SortedSet<?> set ? set.comparator()
+        : items instanceof SortedMap<?, ?> map ? map.comparator()
         : items instanceof PriorityQueue<?> queue ? queue.comparator()
         : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
   }

@@ -62,7 +62,8 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
 
   /** A guess, which may read the files of its class. */
   public boolean mayBlock() {
-    return isInterruptible || blocking.blocks() || form.method().getDeclaringClass().isAnnotationPresent(OnWorker.class);
+    return isInterruptible || blocking.blocks()
+        || form.method().getDeclaringClass().isAnnotationPresent(OnWorker.class);
   }
 
   /** The JDK promises this for its queues and semaphores. Of any other method, nobody knows. */

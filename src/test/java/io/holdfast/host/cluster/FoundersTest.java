@@ -17,7 +17,8 @@ class FoundersTest {
   private static Founders founders(String listed, String there, int expected) {
     Map<String, Peer> hosts = there.chars().mapToObj(Character::toString).collect(Collectors.toMap(Function.identity(),
         node -> new Peer(true, Character.isUpperCase(node.charAt(0)) ? "" : node, "", 0, "", false, expected,
-            node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(), Map.of())));
+            node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(),
+            Map.of())));
     List<Seed> seeds = listed.chars().mapToObj(Character::toString)
         .map(node -> new Seed(node + ":1", there.contains(node) ? node : "")).toList();
     return new Founders(there.substring(0, 1), hosts, seeds, expected);

@@ -302,7 +302,8 @@ class InstanceFieldsTest {
   static final class Bank {
     Account latest = Account.NONE;
     final Account own = new Account("bank");
-    final PriorityQueue<String> poorest = new PriorityQueue<>(Comparator.comparing(name -> this.byName.get(name).balance));
+    final PriorityQueue<String> poorest =
+        new PriorityQueue<>(Comparator.comparing(name -> this.byName.get(name).balance));
     final Map<String, Account> byName = new HashMap<>();
     final Set<Account> all = new HashSet<>();
 
