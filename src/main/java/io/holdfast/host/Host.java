@@ -423,7 +423,7 @@ public final class Host implements Shareable {
       idleChore.stop();
       idleChore = dropIdleRegularly();
       return null;
-    }).compose(adopted -> address.openToOtherNodes()).onSuccess(open -> recipeObjects.open()).map(this);
+    }).compose(adopted -> address.openToOtherNodes()).compose(open -> recipeObjects.open()).map(this);
   }
 
   /** This host for another verticle, as soon as it has started. */
@@ -483,11 +483,9 @@ public final class Host implements Shareable {
     return partitions.heap().watch(started.compose(connected -> address.open()).onSuccess(joined::tryComplete)
             .compose(open -> directory.ready()))
         .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open())
-        .onSuccess(open -> {
-          if (VertxHost.of(vertx).ofClients().isEmpty()) { // the program may yet start a host in place of that one
-            recipeObjects.open();
-          }
-        }).map(this);
+        // The program may yet start a host in place of one that its clients have started.
+        .compose(open -> VertxHost.of(vertx).ofClients().isEmpty() ? recipeObjects.open() : Future.succeededFuture())
+        .map(this);
   }
 
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */

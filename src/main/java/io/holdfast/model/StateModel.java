@@ -423,6 +423,10 @@ public final class StateModel {
         return;
       }
       CopyCheck check = CopyCheck.between(written.state, copy);
+      if (check.split() != null && !isOfActor) { // harmless if nobody changes it, so not even a strict class refuses it
+        strictness.advise("In the state, " + check.split() + " that is also in another place, and would be two "
+            + "objects after a restart. Keep it in one place, and its key in the other.");
+      }
       if (!check.losses().isEmpty()) {
         List<Loss> made = check.losses().stream()
             .filter(loss -> !harmless.contains(loss) && !written.excused.contains(loss)).toList();

@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Strict;
 import io.holdfast.kit.HostPerTest;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.StateForm;
@@ -11,6 +12,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.value.Value;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,44 @@ class UnstoredStateFormTest extends HostPerTest {
         assertThat(log.messages()).anyMatch(line -> line.startsWith("'" + name + "' is not stored")
             && line.contains("To store it"));
       }
+    }
+  }
+
+  public static class Account {
+    public long balance;
+  }
+
+  @Strict
+  @StateVersion(1)
+  public static class Bank implements StateForm<Bank.State> {
+    record State(Map<String, Account> byName, Map<String, Account> byNumber) {
+    }
+
+    private State state = new State(Map.of(), Map.of());
+
+    public void open() {
+      Account one = new Account();
+      state = new State(Map.of("ann", one), Map.of("1", one));
+    }
+
+    @Override
+    public State state() {
+      return state;
+    }
+
+    @Override
+    public void restore(State stored) {
+      state = stored;
+    }
+  }
+
+  @Test
+  void oneObjectInTwoPlacesOfAStateIsWarnedOf() {
+    try (LogLines log = LogLines.ofAll()) {
+      await(vertx.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)));
+      await(objects.call("bank", "open"));
+      assertThat(log.messages()).anyMatch(line -> line.contains("State.byNumber holds a " + Account.class.getName()
+          + " that is also in another place"));
     }
   }
 

@@ -22,6 +22,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
+import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.Test;
  */
 @LongTest
 class ForeignDurablesTest {
-  private static final int ROUNDS = 60;
+  private static final int ROUNDS = TestExtent.of(30, 300);
 
   /** @param calls each is an operation, and then a letter for each argument: text, number, or small index */
   private record Subject(SharedVerticle verticle, Object local, TypeModel model, List<String> calls) {
@@ -118,10 +119,11 @@ class ForeignDurablesTest {
       cluster.hosts().stream().filter(host -> host.log != null && host != cluster.leader())
           .forEach(host -> subjects.forEach(subject -> deploy(host, subject)));
       cluster.onStart = host -> host.ready().onSuccess(ready -> subjects.forEach(subject -> deploy(host, subject)));
-      SimulatedClient client = cluster.client(cluster.withoutVote(), 600_000);
+      Map<String, SimulatedClient> clients = new TreeMap<>();
+      subjects.forEach(subject -> clients.put(subject.name(), cluster.client(cluster.withoutVote(), 60_000)));
       for (int round = 0; round < ROUNDS; round++) {
         List<Runnable> checks = new ArrayList<>();
-        List.copyOf(subjects).forEach(subject -> checks.add(call(cluster, client, subject, random,
+        List.copyOf(subjects).forEach(subject -> checks.add(call(cluster, clients.get(subject.name()), subject, random,
             failure -> isRefused(subject, failure, refused) && subjects.remove(subject))));
         cluster.world.run(random.nextInt(3)); // so some calls are under way
         strike(cluster, random.nextInt(12));

@@ -100,11 +100,15 @@ public final class RecipeObjects implements Recipes.Runner {
 
   // ---------------------------------------------------------------- recipes come and go
 
-  /** The host is ready, and knows what kind of cluster it is in. The recipes that came before it count from now on. */
-  public void open() {
+  /**
+   * The host is ready, and knows what kind of cluster it is in. The recipes that came before it count from now on.
+   * Completes when the other nodes know that.
+   */
+  public Future<Void> open() {
     isOpen = true;
     recipes.all().forEach(early -> deployed(early).onFailure(refused ->
         log.warn("'{}' cannot run here: {}", early.recipe.name(), refused.getMessage())));
+    return recipes.all().isEmpty() ? Future.succeededFuture() : directory.announceOffers();
   }
 
   @Override

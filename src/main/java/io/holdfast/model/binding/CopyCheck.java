@@ -47,6 +47,7 @@ public final class CopyCheck {
   private Set<Loss> found = Set.of();
   private Map<Object, Object> compared; // null until it is needed. Fields that are not written may form cycles
   private boolean widens;
+  private String split;
   private boolean hasSkipped; // an object that it cannot compare, and takes for no data
 
   private CopyCheck(CopyCheck outer, boolean callsReaders) {
@@ -161,9 +162,25 @@ public final class CopyCheck {
       } else if (type != Object.class && !was.equals(is)) {
         noteSkipped();
       }
-    } else if (isNew(was, is)) {
-      compareFields(was, is);
+    } else {
+      noteIfSplit(was, is, where);
+      if (isNew(was, is)) {
+        compareFields(was, is);
+      }
     }
+  }
+
+  private void noteIfSplit(Object was, Object is, OneField where) {
+    Object earlier = split != null || compared == null ? null : compared.get(was);
+    if (earlier != null && earlier != is && ClassFields.of(was.getClass()).stream()
+        .anyMatch(each -> !Modifier.isFinal(each.field().getModifiers()))) {
+      split = (where == null ? "it" : where) + " holds a " + was.getClass().getName();
+    }
+  }
+
+  /** Names a place whose mutable object is also in another, so that the copy has two; null if there is none. */
+  public String split() {
+    return split;
   }
 
   private void compareAcrossClasses(Object was, Object is, OneField where) {

@@ -43,7 +43,7 @@ public record MethodForm(Method method, String name, TypeBindings variables, Lis
   }
 
   /** Jackson may have cached a type whose supertype is a placeholder, if that names the type in its own arguments. */
-  private static JavaType supertype(JavaType owner, Class<?> wanted) {
+  public static JavaType supertype(JavaType owner, Class<?> wanted) {
     JavaType found = owner.findSuperType(wanted);
     return found != null ? found : Stream.concat(Stream.ofNullable(owner.getRawClass().getGenericSuperclass()),
         Stream.of(owner.getRawClass().getGenericInterfaces()))

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -62,7 +63,7 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
 
   private static JavaType contentOf(JavaType type, List<Class<?>> containers) {
     return containers.stream().filter(type::isTypeOrSubTypeOf).findFirst()
-        .map(container -> type.findSuperType(container).containedTypeOrUnknown(0)).orElse(null);
+        .map(container -> MethodForm.supertype(type, container).containedTypeOrUnknown(0)).orElse(null);
   }
 
   // ---------------------------------------------------------------- at the object
