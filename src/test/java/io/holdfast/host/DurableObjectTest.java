@@ -273,6 +273,16 @@ class DurableObjectTest {
   }
 
   @Test
+  void vertxDoesNotCloseBeforeTheInstanceHas() {
+    restart();
+    AtomicInteger closed = new AtomicInteger();
+    await(vertx.deployVerticle(SharedVerticle.singleton("bob", AutoCloseable.class, () -> closed::incrementAndGet),
+        new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
+    await(vertx.close());
+    assertThat(closed).hasValue(1);
+  }
+
+  @Test
   void aSingletonKeepsOnlyItsStateForm() {
     deploy(SharedVerticle.singleton("bob", Employee.class, Employee::new));
     deploy(SharedVerticle.singleton("tally", Tally.class, Tally::new));

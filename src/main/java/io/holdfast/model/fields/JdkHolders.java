@@ -6,6 +6,7 @@ import io.holdfast.model.fields.FieldLayout.Holding;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,6 +73,10 @@ final class JdkHolders {
       bits.or(BitSet.valueOf(bytes));
     });
     copied(Semaphore.class, Integer.class, Semaphore::availablePermits, Semaphore::new);
+    if (ModuleLayer.boot().findModule("java.sql").isPresent()) {
+      copied(java.sql.Timestamp.class, Instant.class, java.sql.Timestamp::toInstant, java.sql.Timestamp::from);
+      copied(java.sql.Date.class, Long.class, Date::getTime, java.sql.Date::new);
+    }
     copied(Random.class, byte[].class, SerialParts::ofRandom, SerialParts::toRandom);
     copied(AtomicIntegerArray.class, int[].class, all -> IntStream.range(0, all.length()).map(all::get).toArray(),
         AtomicIntegerArray::new);

@@ -104,7 +104,8 @@ public final class Recipes {
       byName.compute(name, (same, before) -> removed == null ? before
           : all.size() == 1 ? null : all.stream().filter(each -> each != removed).toList());
     }
-    return removed == null ? Future.succeededFuture() : runner().undeployed(removed);
+    // A host that has stopped first has only begun to close the instance.
+    return removed == null ? Future.succeededFuture() : runner().undeployed(removed).eventually(() -> removed.closed);
   }
 
   /** Of several deployments, the earliest counts, so that a further one restarts nothing. Null if there is none. */

@@ -46,6 +46,7 @@ public final class StandingInstance extends DescribedInstance {
   private final Recipes recipes;
   private Life life; // null while there is no instance, and none is being made
   private Promise<Void> news = Promise.promise(); // the calls that wait for an instance look again
+  private Future<?> lastClosed = Future.succeededFuture();
   private long waitEndMs = NEVER; // set by the first of them
   private Deployed failed; // null unless its latest attempt has failed
   private HoldfastException failure;
@@ -133,7 +134,7 @@ public final class StandingInstance extends DescribedInstance {
   /** Takes the next step towards an instance of the present recipe, or none. */
   private void follow() {
     Deployed wanted = wanted();
-    if (failed != wanted) {
+    if (wanted == null || failed != wanted) {
       failed = null;
       failures = 0;
     }
@@ -149,8 +150,9 @@ public final class StandingInstance extends DescribedInstance {
     life = own;
     own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext());
     StateBecame stored = kept;
-    Future<?> earlier = deployed.closed;
-    deployed.closed = own.closed.future();
+    Future<?> earlier = Future.join(deployed.closed, lastClosed);
+    lastClosed = own.closed.future();
+    deployed.closed = lastClosed;
     Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
         + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
     atMost(earlier).onComplete(free -> own.contexts.methods().runOnContext(there -> {
@@ -172,8 +174,9 @@ public final class StandingInstance extends DescribedInstance {
 
   private void made(Life own, AsyncResult<Made> made) {
     if (own.isLeaving) {
-      own.begun.complete();
-      close(own);
+      own.begun.tryComplete();
+      release(own);
+      dispose(own);
     } else if (made.failed()) {
       fail(own, Call.errorOf(made.cause()));
     } else {
@@ -237,29 +240,46 @@ public final class StandingInstance extends DescribedInstance {
         running.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance was "
             + "undeployed. Nothing of it is stored, but it may have had other effects"));
       });
-    } else if (own.begun.future().isComplete()) { // else when its factory returns
+    } else if (own.begun.future().isComplete()) {
       close(own);
+    } else { // it is closed when its factory returns, but a factory that hangs must not hold up an undeployment
+      atMost(own.begun.future()).onComplete(late -> {
+        if (own.begun.tryComplete()) {
+          release(own);
+          own.closed.tryComplete();
+        }
+      });
     }
   }
 
   private void close(Life own) {
-    if (life != own) {
-      return;
+    if (life == own) {
+      release(own);
+      dispose(own);
     }
-    life = null;
-    state = null;
-    unstored = null;
-    adopt(null, null);
-    become(null, null);
+  }
+
+  /** The object no longer has this instance. */
+  private void release(Life own) {
+    if (life == own) {
+      life = null;
+      state = null;
+      unstored = null;
+      adopt(null, null);
+      become(null, null);
+      follow();
+      tellCalls();
+    }
+  }
+
+  private void dispose(Life own) {
     String name = objectName();
     Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
       PlainObject.close(name, own.instance);
       own.contexts.close(Future::succeededFuture);
       done.complete();
     }));
-    atMost(closed).onComplete(own.closed);
-    follow();
-    tellCalls();
+    atMost(closed).onComplete(over -> own.closed.tryComplete());
   }
 
   /** Completes on the object's context. A method that hangs on a worker would hold up everything behind it. */

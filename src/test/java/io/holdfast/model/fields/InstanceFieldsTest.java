@@ -123,6 +123,7 @@ class InstanceFieldsTest {
         YearMonth.of(12_345, 1), Duration.ofNanos(1), new UUID(1, 2), URI.create("a:b"), Path.of("a", "b"),
         Currency.getInstance("EUR"), Locale.CANADA_FRENCH, StandardCharsets.UTF_8, MathContext.DECIMAL32,
         InetAddress.getByAddress(new byte[] {10, 0, 0, 1}), OptionalInt.empty(), OptionalInt.of(1), String.class,
+        java.sql.Timestamp.from(Instant.ofEpochSecond(1, 1)), new java.sql.Date(5),
         Mood.CALM, DayOfWeek.MONDAY, Optional.empty(), Optional.of(1), new Date(5), BitSet.valueOf(new long[] {5}),
         Buffer.buffer("a"), JsonObject.of("a", 1, "b", JsonArray.of(1.5f)), DictValue.of("@id", 1), Value.none(),
         new Point(1, List.of("a")), List.of(), List.of(1, 2, 3), Stream.of(1, null).toList(), Set.of(1), Map.of(1, 2),
