@@ -1189,7 +1189,18 @@ def _read(file: str) -> str:
         content = opened.read(_MOST_BYTES + 1)
     if len(content) > _MOST_BYTES:
         raise ValueError("%r has more than %d bytes" % (file, _MOST_BYTES))
-    return content.decode("utf-16" if content[:2] in (codecs.BOM_LE, codecs.BOM_BE) else "utf-8-sig", "replace")
+    is_wide = content[:2] in (codecs.BOM_LE, codecs.BOM_BE)
+    encoding = "utf-16" if is_wide else "utf-8-sig"
+    try:
+        return content.decode(encoding)
+    except UnicodeDecodeError:
+        text = content.decode(encoding, "replace")
+    for number, line in enumerate(re.split("\r\n?|\n", text), 1):
+        if any("\ufffd" in word for word, _ in _split(line)):  # a comment may be in any encoding
+            raise UnicodeError("'@%s': line %d: this line has a character that is not in %s. Another encoding, such as "
+                               "Latin-1, was used; save the text as UTF-8"
+                               % (file, number, "UTF-16" if is_wide else "UTF-8"))
+    return text
 
 
 def _split(content: str) -> Iterator[Tuple[str, str]]:
@@ -1205,7 +1216,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1208, r'''
+_MODULES["holdfast_worker.pickles"] = 1219, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1374,7 +1385,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1377, r'''
+_MODULES["holdfast_worker.pools"] = 1388, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1506,7 +1517,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1509, r'''
+_MODULES["holdfast_worker.readiness"] = 1520, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -1566,7 +1577,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1569, r'''
+_MODULES["holdfast_worker.stops"] = 1580, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1605,7 +1616,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1608, r'''
+_MODULES["holdfast_worker.supervisor"] = 1619, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -1731,7 +1742,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1734, r'''
+_MODULES["holdfast_worker.tasks"] = 1745, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1908,7 +1919,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1911, r'''
+_MODULES["holdfast_worker.backoff"] = 1922, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -2114,6 +2125,8 @@ def main():
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     try:
         options = parser.parse_args(with_option_files(sys.argv[1:]))
+    except UnicodeError as error:
+        parser.error(str(error))
     except (OSError, ValueError) as error:
         parser.error("cannot read a file of options: %s; check the name after the @" % error)
     if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end

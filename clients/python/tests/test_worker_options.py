@@ -44,6 +44,13 @@ class WorkerOptionsTest(unittest.TestCase):
         self.file.write_bytes(bytes(17 << 20))
         self.assertRaisesRegex(ValueError, "'options' has more than", workers.with_option_files, ["@options"])
 
+    def test_a_word_in_another_encoding_is_refused_but_a_comment_is_not(self) -> None:
+        self.file.write_text("--processes 1 # pr\u00fcfen\r\n", "cp1252")
+        self.assertEqual(["--processes", "1"], workers.with_option_files(["@options"]))
+        self.file.write_text("# pr\u00fcfen\n--name gr\u00fcn", "cp1252")
+        self.assertRaisesRegex(UnicodeError, "'@options': line 2: .* not in UTF-8.*; save the text as UTF-8$",
+                               workers.with_option_files, ["@options"])
+
     @starts_hosts
     def test_actors_run_at_the_address_of_a_bridge(self) -> None:
         pathlib.Path("shop.py").write_text(SHOP)

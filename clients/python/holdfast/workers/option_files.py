@@ -37,7 +37,18 @@ def _read(file: str) -> str:
         content = opened.read(_MOST_BYTES + 1)
     if len(content) > _MOST_BYTES:
         raise ValueError("%r has more than %d bytes" % (file, _MOST_BYTES))
-    return content.decode("utf-16" if content[:2] in (codecs.BOM_LE, codecs.BOM_BE) else "utf-8-sig", "replace")
+    is_wide = content[:2] in (codecs.BOM_LE, codecs.BOM_BE)
+    encoding = "utf-16" if is_wide else "utf-8-sig"
+    try:
+        return content.decode(encoding)
+    except UnicodeDecodeError:
+        text = content.decode(encoding, "replace")
+    for number, line in enumerate(re.split("\r\n?|\n", text), 1):
+        if any("\ufffd" in word for word, _ in _split(line)):  # a comment may be in any encoding
+            raise UnicodeError("'@%s': line %d: this line has a character that is not in %s. Another encoding, such as "
+                               "Latin-1, was used; save the text as UTF-8"
+                               % (file, number, "UTF-16" if is_wide else "UTF-8"))
+    return text
 
 
 def _split(content: str) -> Iterator[Tuple[str, str]]:

@@ -130,6 +130,8 @@ public final class HoldfastCommand {
       parsed = line.setExpandAtFiles(false).parseArgs(OptionFiles.expand(terminal, line.getCommandSpec(), arguments));
     } catch (CommandLine.ParameterException e) {
       return Future.succeededFuture(usage(terminal, e.getCommandLine(), e));
+    } catch (UsageException e) {
+      return Future.succeededFuture(failed(terminal, e));
     }
     if (CommandLine.printHelpIfRequested(parsed)) {
       return Future.succeededFuture(ExitCode.OK);

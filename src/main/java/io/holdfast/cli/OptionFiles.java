@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import io.holdfast.cli.serve.ServeCommand;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
+import io.holdfast.value.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -46,7 +47,11 @@ final class OptionFiles {
     rest = new ArrayDeque<>(Stream.of(arguments).map(OptionWord::new).toList());
   }
 
-  /** The arguments, with the words of each file of options in its place. */
+  /**
+   * The arguments, with the words of each file of options in its place.
+   *
+   * @throws UsageException if such a file is in an unknown encoding
+   */
   static String[] expand(Terminal terminal, CommandSpec root, String... arguments) {
     return new OptionFiles(terminal, root, arguments).words().toArray(String[]::new);
   }
@@ -55,12 +60,13 @@ final class OptionFiles {
     List<String> words = new ArrayList<>();
     while (!rest.isEmpty()) {
       String word = meaningOf(rest.pop());
-      Optional<List<OptionWord>> inFile = word.matches("@[^@].*") ? wordsFor(word.substring(1)) : Optional.empty();
+      Optional<SavedText> inFile = word.matches("@[^@].*") ? textFor(word.substring(1)) : Optional.empty();
       if (inFile.isEmpty()) {
         words.add(word.startsWith("@@") ? word.substring(1) : word);
         pass(word);
       } else if (expanded.add(word + " " + awaitsValue)) {
-        new ArrayDeque<>(inFile.get()).descendingIterator().forEachRemaining(rest::push);
+        requireWhole(word.substring(1), inFile.get());
+        new ArrayDeque<>(OptionWord.split(inFile.get().text())).descendingIterator().forEachRemaining(rest::push);
       }
     }
     return words;
@@ -106,7 +112,7 @@ final class OptionFiles {
   }
 
   /** Empty if the word is data. */
-  private Optional<List<OptionWord>> wordsFor(String file) {
+  private Optional<SavedText> textFor(String file) {
     if (optionsHaveEnded) {
       return Optional.empty();
     } else if (awaitsValue != null) {
@@ -116,8 +122,8 @@ final class OptionFiles {
     int given = positionals + 1 + laterPositionals();
     boolean fits = command.positionalParameters().stream().anyMatch(one -> one.index().contains(given - 1))
         && given >= command.positionalParameters().stream().mapToInt(one -> one.arity().min()).sum();
-    Optional<List<OptionWord>> inFile = read(file);
-    Optional<List<OptionWord>> options = inFile.filter(words -> !fits || holdsOptions(words, given));
+    Optional<SavedText> inFile = read(file);
+    Optional<SavedText> options = inFile.filter(saved -> !fits || holdsOptions(OptionWord.split(saved.text()), given));
     if (options.isEmpty()) { // no error, because a name or a value may begin with @
       String word = positionals == 0 ? UsageException.shown("@" + file) : "a word with @"; // a value may be a secret
       terminal.say("note: " + word + " is taken as an argument, because that file "
@@ -155,19 +161,31 @@ final class OptionFiles {
   }
 
   /** Empty if there is no such file, or it cannot be one of options. */
-  private Optional<List<OptionWord>> read(String file) {
+  private Optional<SavedText> read(String file) {
     try (InputStream in = Files.newInputStream(terminal.directory().resolve(file))) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(OptionWord.split(text(bytes)));
+      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(text(bytes));
     } catch (IOException | InvalidPathException noFile) {
       return Optional.empty();
     }
   }
 
-  /** Editors and shells of Windows begin a file with a byte order mark, which tells its encoding. */
-  private static String text(byte[] bytes) {
-    return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
-        .map(charset -> new String(bytes, charset)).filter(text -> text.startsWith("\uFEFF")).findFirst()
-        .map(text -> text.substring(1)).orElseGet(() -> new String(bytes, Charset.defaultCharset()));
+  /** On Windows, Java 17 has the system's code page as its default, in which such files have always been read. */
+  private static SavedText text(byte[] bytes) {
+    SavedText saved = SavedText.of(bytes);
+    SavedText local = saved.isWhole() || !saved.charset().equals(StandardCharsets.UTF_8) ? saved
+        : SavedText.of(bytes, Charset.defaultCharset());
+    return local.isWhole() ? local : saved;
+  }
+
+  /** Only the words count: a comment may be in any encoding, and so may a file that turns out to hold no options. */
+  private static void requireWhole(String file, SavedText saved) {
+    if (!saved.isWhole() && hasGarbledWord(saved.text())) {
+      throw new UsageException(UsageException.shown("@" + file) + ": " + saved.problem(OptionFiles::hasGarbledWord));
+    }
+  }
+
+  private static boolean hasGarbledWord(String text) {
+    return OptionWord.split(text).stream().anyMatch(word -> word.text().contains(SavedText.LOST));
   }
 }

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,7 +27,7 @@ record OptionWord(String text, String asPath) {
   }
 
   /** By the rules of picocli: white space separates, quotes join and may hold escapes, and # begins a comment. */
-  static List<OptionWord> split(String content) throws IOException {
+  static List<OptionWord> split(String content) {
     List<OptionWord> words = new ArrayList<>();
     Matcher token = TOKEN.matcher(content);
     while (token.find()) {
@@ -39,9 +40,13 @@ record OptionWord(String text, String asPath) {
     return words;
   }
 
-  private static OptionWord quoted(String quote, String written, boolean isClosed) throws IOException {
+  private static OptionWord quoted(String quote, String written, boolean isClosed) {
     StreamTokenizer escapes = new StreamTokenizer(new StringReader(quote + written));
-    escapes.nextToken();
+    try {
+      escapes.nextToken();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
     if (written.startsWith("/") || !SEPARATOR.matcher(written).find()) {
       return new OptionWord(escapes.sval);
     }

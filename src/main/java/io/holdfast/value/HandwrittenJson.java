@@ -9,12 +9,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -33,14 +27,17 @@ public final class HandwrittenJson {
       .build();
   private static final Pattern DUPLICATE = Pattern.compile("Duplicate field '(.{1,60})'.*", Pattern.DOTALL);
   private static final Pattern CHARACTER = Pattern.compile("Unexpected character \\('(.)'.*", Pattern.DOTALL);
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private HandwrittenJson() {
   }
 
   /** @throws BadJson if it is not one JSON value in UTF-8 or, with a byte order mark, in UTF-16 */
   public static JsonNode read(byte[] content) {
-    return read(text(content));
+    SavedText saved = SavedText.of(content);
+    if (!saved.isWhole()) {
+      throw new BadJson(saved.problem());
+    }
+    return read(saved.text());
   }
 
   /** As {@link #read(byte[])}, from text. */
@@ -84,24 +81,5 @@ public final class HandwrittenJson {
           : "unexpected " + found + "; check the commas, colons, quotes and brackets before it";
     }
     return "this is not JSON; check the commas, colons, quotes and brackets before it";
-  }
-
-  // ---------------------------------------------------------------- characters
-
-  private static String text(byte[] content) {
-    boolean wide = content.length >= 2 && ((content[0] & 0xff) << 8 | content[1] & 0xff) == BYTE_ORDER_MARK
-        || content.length >= 2 && ((content[1] & 0xff) << 8 | content[0] & 0xff) == BYTE_ORDER_MARK;
-    Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    CharsetDecoder decoder = charset.newDecoder();
-    ByteBuffer in = ByteBuffer.wrap(content);
-    CharBuffer out = CharBuffer.allocate(content.length + 1);
-    CoderResult result = decoder.decode(in, out, true);
-    String text = out.flip().toString();
-    if (result.isError()) {
-      long line = text.chars().filter(c -> c == '\n').count() + 1;
-      throw new BadJson("line " + line + ": this line has a character that is not in " + charset
-          + ". Another encoding, such as Latin-1, was used; save the text as UTF-8");
-    }
-    return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
   }
 }

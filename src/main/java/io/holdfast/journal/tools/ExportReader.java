@@ -29,6 +29,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
+import io.holdfast.value.SavedText;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -106,7 +107,8 @@ public final class ExportReader {
       }
       return read;
     } catch (MalformedValue | IllegalArgumentException e) {
-      throw bad(e.getMessage());
+      SavedText saved = SavedText.of(bytes);
+      throw bad(saved.isWhole() ? e.getMessage() : saved.advice());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.holdfast.server.settings;
 
+import io.holdfast.value.SavedText;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,6 +14,8 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** Checks a cluster configuration first, because Hazelcast reports malformed XML in many lines. */
 final class ClusterFile {
+  private static final int MOST_BYTES = 1 << 20;
+
   private ClusterFile() {
   }
 
@@ -28,6 +32,9 @@ final class ClusterFile {
       });
       return file;
     } catch (SAXParseException e) {
+      if (e.getException() instanceof CharConversionException) {
+        throw UsageException.unusable(source, shown, problemOfEncoding(file, e));
+      }
       throw UsageException.unusable(source, shown, "malformed XML at line " + e.getLineNumber() + " (" + e.getMessage()
           + "); give a Hazelcast configuration such as cluster.xml");
     } catch (IOException e) {
@@ -35,6 +42,16 @@ final class ClusterFile {
           + "; give a Hazelcast configuration such as cluster.xml");
     } catch (SAXException | ParserConfigurationException e) {
       throw new IllegalStateException("this Java has no XML parser", e);
+    }
+  }
+
+  /** The parser reads ahead, so it does not know the line. */
+  private static String problemOfEncoding(Path file, SAXParseException found) {
+    try (InputStream in = Files.newInputStream(file)) {
+      SavedText saved = SavedText.of(in.readNBytes(MOST_BYTES));
+      return saved.isWhole() ? found.getMessage() + " Declare the encoding that the file has" : saved.problem();
+    } catch (IOException e) {
+      return AuthKey.reason(e);
     }
   }
 }
