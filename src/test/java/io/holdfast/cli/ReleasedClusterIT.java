@@ -23,6 +23,7 @@ import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.object.ObjectType;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -71,16 +73,26 @@ class ReleasedClusterIT {
 
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
-    open("7164afd0");
+    open("bf0023e3");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae"})
+  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
     open(version);
   }
 
   private void open(String version) throws Exception {
+    URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
+    try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
+      open(version, released);
+    }
+  }
+
+  private void open(String version, URLClassLoader released) throws Exception {
+    boolean hasCouriers = released.findResource("Courier.class") != null;
+    List<ObjectType> types = !hasCouriers ? List.of()
+        : List.of(ObjectType.ofPlainClass("depot", released.loadClass("Courier$Depot"), Set.of()));
     PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
     unpack(version + "/cluster.tar.gz", directory);
     String seed = ClusterOfHosts.freeAddress();
@@ -88,7 +100,7 @@ class ReleasedClusterIT {
     List<Vertx> members = List.of(join(new ClusterOptions(LOOPBACK, port(seed), content("secret"))), join(options),
         join(options));
     List<Future<Host>> hosts = IntStream.range(0, members.size())
-        .mapToObj(n -> voter(members.get(n), "host" + (n + 1), options)).toList();
+        .mapToObj(n -> voter(members.get(n), "host" + (n + 1), options, types)).toList();
     await(Future.all(hosts), "three hosts");
     Host host = hosts.get(0).result();
     assertThat(host.clusterSize()).containsEntry("voters", 3L);
@@ -102,37 +114,43 @@ class ReleasedClusterIT {
         new PythonOptions(key).setAddress(LOOPBACK, 0).setTemplates(templates)), "a python entrance").port();
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
-    if (version.equals("7164afd0")) {
+    if (List.of("7164afd0", "bf0023e3").contains(version)) {
       assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
           directory.resolve("authkey"))).last().isEqualTo("all work is done");
     }
 
-    URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
-    try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
-      if (released.findResource("Postman.class") != null) {
-        for (Vertx member : members) {
-          await(member.deployVerticle(actors(released.loadClass("Postman"))), "the actors");
-        }
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
-            directory.resolve("authkey"))).last().isEqualTo("all work is done");
-        assertThat(await(await(SharedObjects.connect(members.get(0)), "a client").host().partitions(), "partitions"))
-            .hasSize(3).allMatch(partition -> partition.objects() > 0);
+    if (released.findResource("Postman.class") != null) {
+      for (Vertx member : members) {
+        await(member.deployVerticle(actors(released.loadClass("Postman"))), "the actors");
       }
-      if (released.findResource("Clerk.class") != null) {
-        Object printer = released.loadClass("Clerk$JammedPrinter").getConstructor().newInstance();
-        for (Vertx member : members) {
-          await(member.deployVerticle(withTasks(actors(released.loadClass("Clerk")),
-              released.loadClass("Clerk$Printer"), printer)), "the clerks");
-        }
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
-            directory.resolve("authkey"))).last().isEqualTo("all work is done");
-      }
-      Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
-      run.setAccessible(true);
-      run.invoke(null, join(options));
-      until("the example has counted itself", () -> hosts.stream().anyMatch(each -> each.result().has("nodes")));
-      assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
+      assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
+          directory.resolve("authkey"))).last().isEqualTo("all work is done");
+      assertThat(await(await(SharedObjects.connect(members.get(0)), "a client").host().partitions(), "partitions"))
+          .hasSize(3).allMatch(partition -> partition.objects() > 0);
     }
+    if (released.findResource("Clerk.class") != null) {
+      Object printer = released.loadClass("Clerk$JammedPrinter").getConstructor().newInstance();
+      for (Vertx member : members) {
+        await(member.deployVerticle(withTasks(actors(released.loadClass("Clerk")),
+            released.loadClass("Clerk$Printer"), printer)), "the clerks");
+      }
+      assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
+          directory.resolve("authkey"))).last().isEqualTo("all work is done");
+    }
+    if (hasCouriers) {
+      Object gate = released.loadClass("Courier$BusyGate").getConstructor().newInstance();
+      for (Vertx member : members) {
+        await(member.deployVerticle(withTasks(actors(released.loadClass("Courier")),
+            released.loadClass("Courier$Gate"), gate)), "the couriers");
+      }
+      assertThat(PythonScript.run(interpreter, RELEASED.resolve("couriers.py"), "check", bridge,
+          directory.resolve("authkey"))).last().isEqualTo("all work is done");
+    }
+    Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
+    run.setAccessible(true);
+    run.invoke(null, join(options));
+    until("the example has counted itself", () -> hosts.stream().anyMatch(each -> each.result().has("nodes")));
+    assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
   }
 
   private static <T> Actors withTasks(Actors actors, Class<T> tasks, Object code) {
@@ -205,9 +223,11 @@ class ReleasedClusterIT {
     return vertx;
   }
 
-  private Future<Host> voter(Vertx vertx, String data, ClusterOptions options) {
+  private Future<Host> voter(Vertx vertx, String data, ClusterOptions options, List<ObjectType> types) {
     Path journal = directory.resolve(data).resolve("journal");
-    return Host.start(vertx, new HostOptions().setExpectedVoters(3).setJournal(ClusterJournal.open(
+    HostOptions host = new HostOptions();
+    types.forEach(host::addType);
+    return Host.start(vertx, host.setExpectedVoters(3).setJournal(ClusterJournal.open(
         new JournalOptions(journal), DiskJournal.Surroundings.of(journal, Runnable::run, progress -> { }), LOOPBACK,
         options.getIdentity())));
   }

@@ -2,9 +2,11 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lane:tools") @Tag("value") @Tag("journal")
 class ReleasedIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
+  private static final String LATEST = "bf0023e3";
   private static final String OUTPUT = "   # ";
   private static final String BESIDE = " &";
   private static final String KILL = "kill %?";
@@ -50,20 +53,25 @@ class ReleasedIT {
   @LongTest
   @Test
   void whatWorkedWithTheLatestReleaseWorks() throws Exception {
-    works("7164afd0");
+    try (LogLines log = new LogLines(Checkpoints.class).withInfo()) {
+      works(LATEST);
+      assertThat(log.messages()).as("while checkpoints keep their format, a start uses that of the release")
+          .anyMatch(line -> line.startsWith("read the checkpoint"));
+    }
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0"})
+  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3"})
   void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
     checkModels(version, "models.py");
   }
 
   @LongTest
-  @Test
-  void fieldsThatAReleaseHasStoredAsUnsetStayUnset() throws Exception {
-    checkModels("7164afd0", "unset_fields.py");
+  @ParameterizedTest
+  @ValueSource(strings = {"7164afd0", "bf0023e3"})
+  void fieldsThatAReleaseHasStoredAsUnsetStayUnset(String version) throws Exception {
+    checkModels(version, "unset_fields.py");
   }
 
   private void checkModels(String version, String script) throws Exception {
@@ -78,7 +86,7 @@ class ReleasedIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
     works(version);
   }
@@ -112,7 +120,11 @@ class ReleasedIT {
         assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
             directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
       }
-      if (version.equals("7164afd0")) {
+      if (commands.get(0).contains("Courier")) {
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("couriers.py"), "check", bridge,
+            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
+      }
+      if (String.join("\n", commands).contains("released_overflowed")) {
         assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
             directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
       }

@@ -59,6 +59,7 @@ class ReleasedUpgradeIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final Map<Path, String> LIBRARIES = new HashMap<>(); // class paths, by the jar of their release
   private static final int PARTITIONS = 12;
+  private static final int PROTOCOL_OF_PAUSES = 6;
   /** Braces and slashes meant nothing in a name. */
   private static final List<String> FORMER_NAMES = List.of("{ann}visits", "{ann}/cart", "{bob}", "{a/b}c", "{{x}}y",
       "{}empty", "{open", "late{tag}", "cart/7", "cart/{ann}7", "/", "a/b/c");
@@ -87,12 +88,12 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    replaceWithClerks("7164afd0");
+    replaceWithClerks("bf0023e3");
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae"})
+  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0"})
   void hostsOfAnEarlierReleaseWithEntriesAndTasksAreReplacedAndNoCallFails(String version) throws Exception {
     replaceWithClerks(version);
   }
@@ -124,7 +125,7 @@ class ReleasedUpgradeIT {
 
     for (TestHost host : hosts) {
       awaitAnswers();
-      if (host == hosts.get(1)) {
+      if (host == hosts.get(1) && latestProtocolOf(jar) < PROTOCOL_OF_PAUSES) {
         assertThat(hosts.get(0).run("pause all").toString()).contains("could ignore a pause");
       }
       host.stop();
@@ -180,7 +181,7 @@ class ReleasedUpgradeIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"124251ae", "7164afd0"})
+  @ValueSource(strings = {"124251ae", "7164afd0", "bf0023e3"})
   void releasedAndUpgradedHostsSearchThroughEachOther(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
@@ -230,7 +231,7 @@ class ReleasedUpgradeIT {
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0"})
+  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3"})
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);
