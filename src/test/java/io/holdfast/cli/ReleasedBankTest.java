@@ -47,6 +47,7 @@ class ReleasedBankTest {
   private static final byte[] KEY = TestHost.KEY.getBytes(UTF_8);
   private static final List<String> ACCOUNTS = List.of("account/a", "account/b", "account/c", "account/d");
   private static final String OPENED = "10 after 10";
+  private static final List<String> WITHOUT_FINGERPRINTS = List.of("124251ae", "7164afd0");
 
   @TempDir
   Path directory;
@@ -118,7 +119,7 @@ class ReleasedBankTest {
   }
 
   /** Starts a host on what the release had at its end, and finds all of that. */
-  private void takeOver(String data) throws Exception {
+  private void takeOver(String version, String data) throws Exception {
     start(data, "Bank2$Accounts", "Bank1$Customers");
     repeatTheCallsOfTheToken();
     assertThat(run("call" + at + " --idempotency-key opening account/d deposit 10")).containsExactly("10");
@@ -126,7 +127,8 @@ class ReleasedBankTest {
     assertThat(host.call("customer/ann", "town")).as("read with a remembered schema").isEqualTo(Value.of("Oslo"));
     assertThat(storedVersions()).containsExactly(1L, 2L, 2L, 1L);
     host.call("account/b", "deposit", 1);
-    assertThat(storedVersions()).as("the release has stored no fingerprint").containsExactly(1L, 2L, 2L, 1L);
+    assertThat(storedVersions()).as("the rollback goes on if the release has stored the fingerprint of its code")
+        .containsExactly(1L, WITHOUT_FINGERPRINTS.contains(version) ? 2L : 1L, 2L, 1L);
   }
 
   @LongTest
@@ -136,7 +138,7 @@ class ReleasedBankTest {
     unpack(version);
     assertThat(run("backup list archive")).isEqualTo(recorded("backups.txt"));
     assertThat(run("history account/ --archive archive")).isEqualTo(recorded("history.txt"));
-    takeOver("data");
+    takeOver(version, "data");
     run("migrate account/ --to 1" + at);
     assertThat(run("backup run --once archive" + at)).singleElement().asString().contains("backup 3 added")
         .doesNotContain("gap", "the first");
@@ -164,7 +166,7 @@ class ReleasedBankTest {
     assertThat(host.call("vault", "locked")).isEqualTo(Value.of(false));
 
     run("backup restore archive --data last");
-    takeOver("last");
+    takeOver(version, "last");
     assertThat(host.call("vault", "locked")).isEqualTo(Value.of(false));
     run("migrate account/" + at);
     assertThat(storedVersions()).containsOnly(2L);
