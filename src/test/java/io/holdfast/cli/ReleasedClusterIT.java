@@ -146,7 +146,8 @@ class ReleasedClusterIT {
       assertThat(PythonScript.run(interpreter, RELEASED.resolve("couriers.py"), "check", bridge,
           directory.resolve("authkey"))).last().isEqualTo("all work is done");
     }
-    Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
+    String entry = hasCouriers ? "share" : "run"; // its main never ends, and 0.7 has renamed what that calls
+    Method run = released.loadClass("ThermometerNode").getDeclaredMethod(entry, Vertx.class);
     run.setAccessible(true);
     run.invoke(null, join(options));
     until("the example has counted itself", () -> hosts.stream().anyMatch(each -> each.result().has("nodes")));
