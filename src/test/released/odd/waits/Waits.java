@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -40,16 +41,7 @@ public final class Waits {
 
   /** Stands for a device that answers on a thread of its own. */
   private static void later(int ms, Runnable reply) {
-    Thread device = new Thread(() -> {
-      try {
-        Thread.sleep(ms);
-      } catch (InterruptedException e) {
-        return;
-      }
-      reply.run();
-    });
-    device.setDaemon(true);
-    device.start();
+    CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, Runnable::run).execute(reply);
   }
 
   // ---------------------------------------------------------------- they wait for their own thread, and need the turn
