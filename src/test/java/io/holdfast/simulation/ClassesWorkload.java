@@ -58,6 +58,7 @@ final class ClassesWorkload extends Workload {
     Sender(SimulatedHost at) {
       this.at = at;
       withSingleton.add(at);
+      world.note(at + " makes the singleton");
     }
 
     public boolean send(String id) {
@@ -68,6 +69,7 @@ final class ClassesWorkload extends Workload {
     @Override
     public void close() {
       withSingleton.remove(at);
+      world.note(at + " closes the singleton");
     }
   }
 

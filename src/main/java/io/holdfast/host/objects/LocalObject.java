@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.RestoredObject.Dormant;
@@ -37,6 +38,7 @@ public final class LocalObject {
   volatile Dormant dormant; // null unless its class is missing
   final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
   volatile Future<String> deployment;
+  volatile HoldfastException disowned; // null unless another host leads its partition now
   private final AtomicLong awaitsClassUntilMs = new AtomicLong(Long.MAX_VALUE); // set by the first call that waits
 
   LocalObject(String name, DictValue options, boolean lasts, int partition) {

@@ -271,8 +271,14 @@ public final class LocalObjects {
     root.runOnContext(go -> vertx.deployVerticle(verticle).onComplete(deployed));
     entry.deployment = deployed.future();
     return verticle.begin(vertx).compose(id -> {
-      verticle.listen(); // first: messages for a running object go to its consumer
-      running.put(entry.name, verticle);
+      synchronized (entry) {
+        if (entry.disowned != null) { // while it began; it would go on beside the object of the new leader
+          entry.deployed.complete();
+          return endDisowned(entry, verticle).map(verticle);
+        }
+        verticle.listen(); // first: messages for a running object go to its consumer
+        running.put(entry.name, verticle);
+      }
       Future<Void> kept = ttlMs > 0 ? verticle.expireAfter(ttlMs) : Future.succeededFuture();
       HoldfastException over = ended;
       Future<Void> gone = Future.succeededFuture();
@@ -420,19 +426,27 @@ public final class LocalObjects {
     for (LocalObject entry : entries.values()) {
       if (entry.lasts && entry.partition == partition) {
         forget(entry);
-        ObjectVerticle verticle = running.remove(entry.name);
+        ObjectVerticle verticle;
+        synchronized (entry) {
+          entry.disowned = reason;
+          verticle = running.remove(entry.name);
+        }
         if (entry.wake.getAndSet(null) != null) {
           entry.verticle.runtime().discard();
         }
         entry.made.tryFail(reason);
         if (verticle != null) {
           verticle.stopListening();
-          ends.add(verticle.end(reason).onComplete(over -> entry.deployment.compose(vertx::undeploy).otherwiseEmpty()));
+          ends.add(endDisowned(entry, verticle));
         }
       }
     }
     leaving.keySet().removeIf(name -> partitionOf(name) == partition);
     return Future.join(ends);
+  }
+
+  private Future<Void> endDisowned(LocalObject entry, ObjectVerticle verticle) {
+    return verticle.end(entry.disowned).onComplete(over -> entry.deployment.compose(vertx::undeploy).otherwiseEmpty());
   }
 
   /** Ends the object with this name for the given reason, even if it is still being created. */

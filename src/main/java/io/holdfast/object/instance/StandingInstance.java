@@ -62,7 +62,7 @@ public final class StandingInstance extends DescribedInstance {
     private ObjectDeployment contexts;
     private volatile Object instance; // null until the factory has returned
     private Promise<Object> running; // the answer of a call that is awaited; null for none
-    private boolean isLeaving;
+    private volatile boolean isLeaving;
     private boolean isAbandoned; // it has not finished that call in time
 
     Life(Deployed deployed) {
@@ -156,7 +156,7 @@ public final class StandingInstance extends DescribedInstance {
     Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
         + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
     atMost(earlier).onComplete(free -> own.contexts.methods().runOnContext(there -> {
-      Future<Made> made = Future.succeededFuture().map(now -> make(own, stored));
+      Future<Made> made = Future.succeededFuture().map(now -> own.isLeaving ? null : make(own, stored));
       host().run(() -> {
         slow.stop();
         made(own, made);
