@@ -1,6 +1,7 @@
 package io.holdfast.simulation;
 
 import static io.holdfast.simulation.Workload.Kind.CALLS;
+import static io.holdfast.simulation.Workload.Kind.CLASSES;
 import static io.holdfast.simulation.Workload.Kind.DELETIONS;
 import static io.holdfast.simulation.Workload.Kind.EDITS;
 import static io.holdfast.simulation.Workload.Kind.FAILURES;
@@ -147,6 +148,8 @@ public final class PlantedBugsTest {
     REMINDS_FROM_DISK_ONLY_WHEN_AN_ANSWER_EXPIRES(REMINDERS, "actor.store.ActorFile",
         "Math.min(actor.reminderMs(), actor.expiryMs())",
         "actor.answerBytes() > 0 ? actor.expiryMs() : actor.reminderMs()", "during a rest"),
+    STARTS_A_DURABLE_OBJECT_AFRESH(CLASSES, "object.instance.StandingInstance",
+        "StateBecame stored = «kept»;", "(StateBecame) null", ""),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
         "change.after.summary().hasMessages()", "change.after.summary().waiting() > 0", "the senders on disk"),
     DELIVERS_AN_OUTCOME_AFTER_A_DELETION(DELETIONS, "actor.store.Outcomes",

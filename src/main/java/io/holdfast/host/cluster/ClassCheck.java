@@ -1,6 +1,6 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.host.objects.Offer;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.host.objects.Partition;
 import io.holdfast.model.binding.ClassRevision;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ClassCheck {
   private final LocalParts local;
   private final Set<String> missed = new TreeSet<>();
   private volatile HostClasses own = HostClasses.UNKNOWN;
-  private volatile Map<String, Offer> offers = Map.of();
+  private volatile Map<String, RecipeOffer> offers = Map.of();
   private Set<String> earlier; // the nodes that were there when this one had started; null until then
   private boolean isHeld;
   private int looksBehind;
@@ -46,7 +46,7 @@ final class ClassCheck {
     offers = local.recipeObjects().offers();
   }
 
-  Map<String, Offer> offers() {
+  Map<String, RecipeOffer> offers() {
     return offers;
   }
 
@@ -182,7 +182,7 @@ final class ClassCheck {
     return !types.isEmpty();
   }
 
-  private Stream<Map.Entry<String, Offer>> offeredOnlyBy(Peer other) {
+  private Stream<Map.Entry<String, RecipeOffer>> offeredOnlyBy(Peer other) {
     return other.offers().entrySet().stream().filter(offer -> !offers.containsKey(offer.getKey()));
   }
 

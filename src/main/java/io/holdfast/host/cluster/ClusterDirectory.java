@@ -14,7 +14,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.ObjectPlaces;
-import io.holdfast.host.objects.Offer;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.host.objects.PartitionEvents;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
@@ -423,8 +423,8 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
-  public Map<String, Offer> offers(String name) {
-    Map<String, Offer> offers = new TreeMap<>();
+  public Map<String, RecipeOffer> offers(String name) {
+    Map<String, RecipeOffer> offers = new TreeMap<>();
     peers.all().forEach((node, said) -> {
       if (said.offers().containsKey(name)) {
         offers.put(node, said.offers().get(name));

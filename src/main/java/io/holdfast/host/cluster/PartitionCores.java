@@ -1,6 +1,6 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.host.objects.Offer;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
@@ -132,7 +132,7 @@ final class PartitionCores implements Peers.Own {
   }
 
   @Override
-  public Map<String, Offer> offers() {
+  public Map<String, RecipeOffer> offers() {
     return node.classes().offers();
   }
 

@@ -1,6 +1,6 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.host.objects.Offer;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
@@ -37,7 +37,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
     boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
-    Optional<Boolean> checksUsers, Map<String, Offer> offers) {
+    Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -59,10 +59,10 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         offersIn(said.get("offers")));
   }
 
-  private static Map<String, Offer> offersIn(Value said) {
-    Map<String, Offer> offers = new HashMap<>();
+  private static Map<String, RecipeOffer> offersIn(Value said) {
+    Map<String, RecipeOffer> offers = new HashMap<>();
     if (said instanceof DictValue all) {
-      all.entries().forEach((name, offer) -> offers.put(text(name), JavaValues.toJava(offer, Offer.class)));
+      all.entries().forEach((name, offer) -> offers.put(text(name), JavaValues.toJava(offer, RecipeOffer.class)));
     }
     return offers;
   }

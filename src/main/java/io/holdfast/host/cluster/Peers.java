@@ -6,7 +6,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
-import io.holdfast.host.objects.Offer;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
@@ -70,7 +70,7 @@ final class Peers {
 
     HostClasses classes();
 
-    Map<String, Offer> offers();
+    Map<String, RecipeOffer> offers();
 
     /** Why this host cannot keep one of its copies now; empty if it can, or has none. */
     Optional<String> problem();

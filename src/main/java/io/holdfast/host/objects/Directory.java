@@ -128,7 +128,7 @@ public interface Directory extends Messenger {
   }
 
   /** What other nodes say about the standing object of this name, by their ids. */
-  default Map<String, Offer> offers(String name) {
+  default Map<String, RecipeOffer> offers(String name) {
     return Map.of();
   }
 

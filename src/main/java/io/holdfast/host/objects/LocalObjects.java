@@ -183,7 +183,8 @@ public final class LocalObjects {
       forget(mine);
       mine.made.fail(refusal);
     } else {
-      deploy(mine, services, type, options, ttlMs, factory, loop).onComplete(mine.made);
+      deploy(mine, services, type, options, ttlMs, factory, loop).onSuccess(mine.made::tryComplete)
+          .onFailure(mine.made::tryFail);
     }
     return new Registered(mine, true);
   }

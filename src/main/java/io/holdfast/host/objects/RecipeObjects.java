@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes the singletons and durable objects whose recipes are deployed here. With a log, the leader of the name's
- * partition does, and one without the recipe hands over to a voter that {@linkplain Offer offers} it. Without a log,
- * the first node that claims the name does. Thread-safe.
+ * partition does, and one without the recipe hands over to a voter that {@linkplain RecipeOffer offers} it. Without a
+ * log, the first node that claims the name does. Thread-safe.
  */
 @ApiStatus.Internal
 public final class RecipeObjects implements Recipes.Runner {
@@ -225,7 +225,7 @@ public final class RecipeObjects implements Recipes.Runner {
   private Future<Void> make(String name) {
     Deployed recipe = recipes.find(name);
     if (recipe == null || !isOpen || isLeaving || objects.has(name) || !canRun()
-        || (directory.spreadsObjects() ? directory.offers(name).values().stream().anyMatch(Offer::isHere)
+        || (directory.spreadsObjects() ? directory.offers(name).values().stream().anyMatch(RecipeOffer::isHere)
             || hasFailed(recipe) && isOfferedElsewhere(name) : !directory.decides(name))) {
       return Future.succeededFuture();
     }
@@ -272,11 +272,11 @@ public final class RecipeObjects implements Recipes.Runner {
   // ---------------------------------------------------------------- other nodes
 
   /** What this node tells the others, by name. */
-  public Map<String, Offer> offers() {
-    Map<String, Offer> offers = new HashMap<>(standing.lackingLeader());
+  public Map<String, RecipeOffer> offers() {
+    Map<String, RecipeOffer> offers = new HashMap<>(standing.lackingLeader());
     if (isOpen && !isLeaving && canRun()) {
       recipes.all().stream().filter(each -> !hasFailed(each)).forEach(each -> offers.put(each.recipe.name(),
-          new Offer(each.type.name(), directory.spreadsObjects() && objects.has(each.recipe.name()))));
+          new RecipeOffer(each.type.name(), directory.spreadsObjects() && objects.has(each.recipe.name()))));
     }
     return offers;
   }

@@ -84,10 +84,10 @@ public final class StandingObjects {
   }
 
   /** The objects that this host could make if it were the leader. */
-  Map<String, Offer> lackingLeader() {
-    Map<String, Offer> offers = new HashMap<>();
+  Map<String, RecipeOffer> lackingLeader() {
+    Map<String, RecipeOffer> offers = new HashMap<>();
     entries().forEach(entry -> Optional.ofNullable(entry.lackingType)
-        .ifPresent(type -> offers.put(entry.name, new Offer(type, false))));
+        .ifPresent(type -> offers.put(entry.name, new RecipeOffer(type, false))));
     return offers;
   }
 

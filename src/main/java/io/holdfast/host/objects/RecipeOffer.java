@@ -8,5 +8,5 @@ import org.jetbrains.annotations.ApiStatus;
  * @param isHere whether the object is in its memory now
  */
 @ApiStatus.Internal
-public record Offer(String type, boolean isHere) {
+public record RecipeOffer(String type, boolean isHere) {
 }
