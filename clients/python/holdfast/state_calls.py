@@ -69,10 +69,10 @@ class ActorState(Tuple[str, S]):
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any:
-        from .actors.pydantic_hooks import instance_schema, written_as
+        from .actors.pydantic_hooks import pair_schema
         pair: Any = Tuple
         state, = getattr(source, "__args__", (Any,))
-        return written_as(instance_schema(cls), tuple, handler.generate_schema(pair[str, state]))
+        return pair_schema(cls, handler.generate_schema(pair[str, state]))
 
 
 def found_in(kind: Any, item: Mapping[str, Any], schemas: OtherSchemas) -> "ActorState[Any]":

@@ -34,6 +34,12 @@ class Suite(holdfast.Actor, type="web_suite"):
     guests: holdfast.Entries[int, str] = dataclasses.field(init=False)
 
 
+@dataclasses.dataclass
+class Cabin(holdfast.Actor, type="web_cabin"):
+    free_on: Optional[datetime.date] = None
+    floor: Optional[Dict[str, int]] = None
+
+
 JSON = {"free_on": "2027-01-02", "floor": {"level": 3}}
 
 
@@ -120,6 +126,69 @@ class WebStatesTest(unittest.TestCase):
             self.assertRaisesRegex(ValueError, "ZeroDivision", model.model_dump_json, fallback=lambda _: 1 / 0)
             self.assertRaisesRegex(ValueError, "ZeroDivision", model.model_dump_json, fallback=lambda _: model_of(
                 int, 0, json_encoders={int: lambda number: 1 / number}))
+
+    def test_exclude_and_include_reach_into_a_state(self) -> None:
+        for kind in Room, Suite, Cabin:
+            one = found(kind)
+            for annotation, value, path, around in (
+                    (kind, one.state, lambda it: it, lambda it: it), (Any, one.state, lambda it: it, lambda it: it),
+                    (Union[int, kind], one.state, lambda it: it, lambda it: it),
+                    (List[kind], [one.state], lambda it: {"__all__": it}, lambda it: [it]),
+                    *((pair, one, lambda it: {1: it}, lambda it: ["1", it])
+                      for pair in (holdfast.ActorState, holdfast.ActorState[kind], Any))):
+                model = model_of(annotation, value, arbitrary_types_allowed=False)
+                for hidden, expected in ({"floor"}, {"free_on": JSON["free_on"]}), (
+                        {"free_on": True, "floor": {"level"}}, {"floor": {}}):
+                    with self.subTest(kind=kind, annotation=annotation, hidden=hidden):
+                        exclude = {"part": path(hidden)}
+                        self.assertEqual({"part": around(expected)}, json.loads(model.model_dump_json(exclude=exclude)))
+                        self.assertEqual({"part": around(expected)}, model.model_dump(mode="json", exclude=exclude))
+                with self.subTest(kind=kind, annotation=annotation):
+                    shown = model.model_dump_json(include={"part": path({"free_on"})})
+                    self.assertEqual((True, False), ("2027-01-02" in shown, "floor" in shown))
+
+    def test_a_filter_keeps_the_serializers_of_attributes(self) -> None:
+        import pydantic
+
+        class Guest(pydantic.BaseModel):
+            full_name: str = pydantic.Field("Ada", serialization_alias="fullName")
+            age: int = 36
+
+        class Regular(Guest):
+            card: str = "secret"
+
+        class Stay(holdfast.Actor):
+            floor: Floor
+            price: float
+            guests: Dict[int, Guest]
+
+        stay = object.__new__(Stay)
+        vars(stay).update(floor=Floor(3), price=5, guests={1: Regular(), 2: Guest()})
+        model = model_of(Stay, stay, json_encoders={Floor: lambda _: "own"})
+        self.assertEqual({"part": {"floor": "own", "price": 5, "guests": {"1": {"age": 36}}}}, model.model_dump(
+            mode="json", by_alias=True, warnings="error", exclude={"part": {"guests": {1: {"full_name"}, 2: True}}}))
+        vars(stay).update(price="free")
+        with self.assertWarns(UserWarning):
+            shown = model.model_dump(mode="json", exclude={"part": {"guests"}})
+        self.assertEqual({"part": {"floor": "own", "price": "free"}}, shown)
+
+    def test_a_filter_applies_once_to_a_result_of_a_search(self) -> None:
+        for annotation in holdfast.ActorState, holdfast.ActorState[Room]:
+            model = model_of(annotation, found(Room), arbitrary_types_allowed=False)
+            self.assertEqual({"part": [JSON]}, model.model_dump(mode="json", exclude={"part": {0}}))
+            self.assertEqual({"part": [JSON]}, model.model_dump(mode="json", include={"part": {1}}))
+
+    def test_outside_json_a_result_of_a_search_stays_unless_a_filter_or_fallback_changes_it(self) -> None:
+        for kind in Room, Cabin:
+            for annotation in holdfast.ActorState, holdfast.ActorState[kind]:
+                with self.subTest(kind=kind, annotation=annotation):
+                    model = model_of(annotation, one := found(kind))
+                    self.assertIs(one, model.model_dump()["part"])
+                    self.assertEqual({"part": ("1",)}, model.model_dump(exclude={"part": {1}}))
+                    day = {"free_on": one.state.free_on}
+                    self.assertEqual({"part": ("1", {**day, "floor": {"level": 3}})}, model.model_dump(fallback=vars))
+                    self.assertEqual({"part": ("1", day)}, model.model_dump(
+                        fallback=vars, exclude={"part": {1: {"floor"}}}))
 
     def test_the_hook_of_another_base_class_wins(self) -> None:
         import pydantic

@@ -1,6 +1,7 @@
 """Lets pydantic, and therefore FastAPI, write the copy of an actor as JSON. Only pydantic calls this code.
 
-The program's own `json_encoders` and `fallback` come first, because they may hide a part of the state."""
+The program's own `json_encoders` and `fallback` come first, and its `include` and `exclude` apply, because they may
+hide a part of the state."""
 import contextlib
 import contextvars
 import dataclasses
@@ -75,23 +76,51 @@ def _schema_of(kind: Any, source: Any, handler: Any) -> Any:
         return {name: Writer().write(value, foreign[name]) if name in foreign else value
                 for name, value in values_of(actor).items() if name in fields}
     parts = core.typed_dict_schema(fields)
-    return written_as(own, parts_of, parts) if is_dataclass else _after_fallback(kind, parts_of, parts)
+    return _of_dataclass(kind, own, parts_of, parts) if is_dataclass else _after_fallback(kind, parts_of, parts)
+
+
+def _of_dataclass(kind: type, own: Any, convert: Callable[[Any], Any], converted: Any) -> Any:
+    """Pydantic's own schema would read the entries, which a copy does not have."""
+    def converting(value: Any, write: Any, info: Any) -> Any:
+        if not isinstance(value, kind):
+            raise _unexpected()
+        return write(convert(value))
+    return _serialized(own, converting, converted, converted)
 
 
 def _after_fallback(kind: type, convert: Callable[[Any], Any], converted: Any) -> Any:
-    """As `written_as`, for a class that pydantic would otherwise pass to a `fallback`."""
+    """For a class that pydantic would otherwise pass to a `fallback`. Outside JSON, the instance stays."""
     core = importlib.import_module("pydantic_core.core_schema")
-    wrap = core.wrap_serializer_function_ser_schema
 
-    def converting(value: Any, infer: Any, info: Any) -> Any:
-        data = _by_fallback(value, infer) if isinstance(value, kind) else _REFUSED  # a union tries each member
+    def converting(value: Any, write: Any, info: Any) -> Any:
+        write(loan := _Loan())
+        data = _by_fallback(value, loan.infer) if isinstance(value, kind) else _REFUSED  # a union tries each member
         if data is not _REFUSED:
             return data
-        return _Parts(convert(value)) if info.mode_is_json() else value
+        if not info.mode_is_json():
+            return value
+        if not _is_filtered(info):
+            return _Parts(convert(value))
+        # One by one: if a value has the wrong type, a union ignores the serializers of all that it was given.
+        return {name: shown for part in convert(value).items() for name, shown in write(dict([part])).items()}
 
-    either = dict(converted, serialization=wrap(lambda data, write: write(data) if isinstance(data, _Parts) else data))
-    return _serialized(instance_schema(kind), wrap(
-        converting, schema=core.any_schema(), return_schema=either, info_arg=True))
+    lender = core.any_schema(serialization=core.wrap_serializer_function_ser_schema(_Loan.fill))
+    some = dict(converted, total=False) if converted["type"] == "typed-dict" else converted
+    members = [lender, some, core.int_schema()]  # the last never fits, but makes the union accept subclasses
+    return _serialized(_instance_schema(kind), converting, core.union_schema(members), converted)
+
+
+class _Loan:
+    """Takes a handler that infers types out of a union. A serializer gets one handler, but `_after_fallback` needs two
+    that apply `include` and `exclude`, and only a union passes these to two schemas."""
+
+    infer: Callable[[Any], Any]
+
+    @staticmethod
+    def fill(value: Any, infer: Callable[[Any], Any]) -> None:
+        if not isinstance(value, _Loan):
+            raise _unexpected()
+        value.infer = infer
 
 
 def _by_fallback(actor: Any, infer: Callable[[Any], Any]) -> Any:
@@ -124,20 +153,53 @@ def _twin(actor: Any) -> Any:
     return twin
 
 
-def instance_schema(kind: type) -> Any:
-    """Accepts only instances. Outside JSON, its serializer returns them as they are, and looks for no hook."""
+def pair_schema(kind: type, pair: Any) -> Any:
+    """For ActorState. Outside JSON, the instance stays unless the program has passed a filter or a `fallback`."""
     core = importlib.import_module("pydantic_core.core_schema")
-    return core.is_instance_schema(kind, serialization=core.to_string_ser_schema(when_used="json"))
+
+    def converting(value: Any, write: Any, info: Any) -> Any:
+        if not isinstance(value, tuple):
+            raise _unexpected()
+        return write(tuple(value)) if info.mode_is_json() or _is_filtered(info) or _has_fallback(write) else value
+
+    pair_or_any = core.any_schema(serialization=core.wrap_serializer_function_ser_schema(
+        lambda value, write: write(value) if isinstance(value, tuple) else value, schema=pair))
+    return _serialized(_instance_schema(kind), converting, pair_or_any, pair)
 
 
-def written_as(schema: Any, convert: Callable[[Any], Any], converted: Any) -> Any:
-    """The schema with another form in JSON. @param converted: the schema of that form"""
+def _has_fallback(infer: Callable[[Any], Any]) -> bool:
+    """Only outside JSON, where pydantic otherwise returns an object of an unknown class as it is."""
+    unknown = object()
+    try:
+        return infer(unknown) is not unknown
+    except Exception:  # the fallback refuses it
+        return True
+
+
+def _is_filtered(info: Any) -> bool:
+    return info.include is not None or info.exclude is not None
+
+
+def _unexpected() -> Any:
+    """The error that makes a union try its next member."""
+    return importlib.import_module("pydantic_core").PydanticSerializationUnexpectedValue("a value of another class")
+
+
+def _instance_schema(kind: type) -> Any:
+    return importlib.import_module("pydantic_core.core_schema").is_instance_schema(kind)
+
+
+def _serialized(schema: Any, converting: Callable[[Any, Any, Any], Any], handled: Any, shown: Any) -> Any:
+    """The schema with a serializer. Pydantic applies `include` and `exclude` in the serializer's handler, and never to
+    what it returns. It applies `json_encoders` only to a schema without a serializer, so the outer one has none.
+
+    @param handled: the schema of the handler
+    @param shown: the schema of the result, for OpenAPI and for `_Parts`"""
     core = importlib.import_module("pydantic_core.core_schema")
-    return _serialized(schema, core.plain_serializer_function_ser_schema(
-        convert, return_schema=converted, when_used="json"))
-
-
-def _serialized(schema: Any, serialization: Any) -> Any:
-    """Pydantic applies `json_encoders` only to a schema that has no serialization, so the outer one has none."""
-    around = importlib.import_module("pydantic_core.core_schema").no_info_after_validator_function
-    return around(lambda value: value, around(lambda value: value, schema, serialization=serialization))
+    wrap, around = core.wrap_serializer_function_ser_schema, core.no_info_after_validator_function
+    either = dict(shown, serialization=wrap(lambda data, write: write(data) if isinstance(data, _Parts) else data))
+    kept = core.any_schema(serialization=core.to_string_ser_schema(when_used="json"))  # outside JSON, it does nothing
+    result = around(lambda data: data, kept, serialization=core.plain_serializer_function_ser_schema(
+        lambda data: data, return_schema=either, when_used="json"))
+    return around(lambda value: value, around(lambda value: value, schema, serialization=wrap(
+        converting, schema=handled, return_schema=result, info_arg=True)))
