@@ -4,6 +4,7 @@ const { setTimeout: pause } = require('node:timers/promises');
 const { inspect } = require('node:util');
 const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
+const { SESSION } = require('./shared-object.js');
 
 const LONGEST_MS = 24 * 86_400_000; // timers take little more
 const MOST_AT_ONCE = 1_000;
@@ -80,7 +81,20 @@ async function run(queue, { id, item, count }, work, options) {
     }
     return settled;
   };
-  const job = { id, item, count, signal: lost.signal, fail };
+  const tenure = queue[SESSION].tenure();
+  let unwatch;
+  const sessionEnded = () => settled || lost.abort(new errors.NotOwner(`delivery ${id} has ended with the session of `
+    + 'this client, which was closed or could not reach its cluster; stop the work, as the job is delivered again'));
+  const job = {
+    id,
+    item,
+    count,
+    get signal() { // a job that never looks at it keeps its delivery through an outage of the cluster
+      if (!settled) unwatch ??= queue[SESSION].watch(tenure, sessionEnded);
+      return lost.signal;
+    },
+    fail,
+  };
   const third = Math.ceil(lease / 3);
   const extending = setInterval(() => queue.with({ timeout: third }).extend(id, lease).catch((error) => {
     if (!isOutage(error) && !settled) lost.abort(error);
@@ -96,6 +110,7 @@ async function run(queue, { id, item, count }, work, options) {
   } catch (error) {
     fail(error);
   } finally {
+    unwatch?.();
     clearInterval(extending);
     clearTimeout(limit);
   }

@@ -10,6 +10,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 class Hold {
   #session;
   #token;
+  #tenure;
   #untilMs = Infinity;
 
   constructor(session) {
@@ -25,17 +26,24 @@ class Hold {
   #granted({ token, lease_ms: leaseMs, waited_ms: waitedMs }, madeMs) {
     const untilMs = leaseMs === 0 ? Infinity : madeMs + surely(waitedMs + leaseMs);
     this.#untilMs = token === this.#token ? Math.max(this.#untilMs, untilMs) : untilMs;
+    if (token !== this.#token) this.#tenure = this.#session.tenure();
     this.#token = token;
   }
 
   /**
    * Completes with how the hold ended: the host's answer or, if the host is silent, what this process's clock says
    * before anybody else can have the lock.
+   *
+   * @param {Promise<void>} [asked] completes when the program itself wants to know; by default it does already
    */
-  lost(token, answer) {
+  lost(token, answer, asked) {
     return new Promise((resolve, reject) => {
       let timer;
+      let unwatch;
+      let isSettled = false;
       const settle = (done) => (value) => {
+        isSettled = true;
+        unwatch?.();
         clearTimeout(timer);
         this.#session.lossHandlers.delete(sessionEnded);
         done(value);
@@ -48,6 +56,10 @@ class Hold {
       };
       this.#session.lossHandlers.add(sessionEnded);
       look();
+      const tenure = token === this.#token ? this.#tenure : this.#session.tenure();
+      Promise.resolve(asked).then(() => {
+        if (!isSettled) unwatch = this.#session.watch(tenure, sessionEnded);
+      });
       answer.then(settle(resolve), settle(reject));
     });
   }

@@ -3,6 +3,8 @@
 const DRIFT_PART = 100; // clocks drift apart by much less than this part of the time
 const LATE_PART = 20; // for timers that run late, at most this part of the time
 const LATEST_MS = 100;
+const CUT_OFF_MS = 8_000; // a leader gives up a node 9 s after a cut at the earliest
+const STEP_DOWN_MS = 2_000; // a leader that is cut off may still take itself for the leader for this long
 
 /** How long a holder may trust a lease on its own clock: 1 % and up to 100 ms less than the host gives. */
 function surely(leaseMs) {
@@ -21,6 +23,14 @@ class SessionLife {
   constructor(leaseMs, provedMs) {
     this.#leaseMs = leaseMs;
     this.#provedMs = provedMs;
+  }
+
+  /**
+   * The life of a session whose host may be cut off from its cluster. Only the leader's word prolongs it. It outlasts
+   * an ordinary failover, even if the lease is shorter.
+   */
+  static inCluster(leaseMs, provedMs) {
+    return new SessionLife(Math.max(CUT_OFF_MS, leaseMs - STEP_DOWN_MS), provedMs);
   }
 
   /** The host answered something that was sent at that time. */

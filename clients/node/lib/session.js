@@ -15,6 +15,7 @@ const LONGEST_PING_MS = 5_000;
 const FIRST_RETRY_MS = 20;
 const LONGEST_RETRY_MS = 2_000;
 const REPEAT_MS = 100; // until a call that was refused is sent again
+const CONFIRMATION_MS = 2_000; // after an outage, a call may be granted before a pong says that the outage is over
 const SAYS_NOTHING_OF_EARLIER = new Set(['Unavailable', 'Denied', 'ObjectGone', 'NoSuchObject']);
 
 /**
@@ -33,6 +34,10 @@ class Session {
   #lookout; // of that connection; undefined if the session cannot go on at another host
   #welcome; // undefined when the session is lost
   #life;
+  #inCluster; // counts only the pongs of a host that reaches a leader
+  #missesLeader = false; // the host, as its latest pong has said
+  #watched = new Set(); // the tenures whose holders have asked to hear of a loss
+  #losses = 0;
   #numbers = new CallNumbers();
   #sent = new Map(); // calls without an answer, by number
   #receipts = []; // the numbers of answers that the program has, as far as the host may not know, and when it was told
@@ -102,6 +107,8 @@ class Session {
     this.#inDoubt = false;
     this.#welcome = link.welcome;
     this.#life = new SessionLife(link.welcome.lease, link.provedMs);
+    this.#inCluster = SessionLife.inCluster(link.welcome.lease, link.provedMs);
+    this.#missesLeader = false;
     const { node, lease } = link.welcome;
     if (typeof node === 'string' && lease > 0 && this.#places.length > 1) {
       this.#lookout = new Lookout(this.#places.slice(1), this.#options, node, (place) => this.#moveTo(place));
@@ -130,6 +137,34 @@ class Session {
   /** How long calls wait for a host, in milliseconds. */
   get patience() {
     return this.#options.patience;
+  }
+
+  /** Names the present session and time, for a holder that has just got something. */
+  tenure() {
+    return { losses: this.#losses, grantedMs: performance.now() };
+  }
+
+  /**
+   * Calls `lost` when the session of that tenure is lost, or may be. Meanwhile the session is also given up if its host
+   * reaches no leader for too long, although it would survive if the whole cluster had none.
+   *
+   * @returns {() => void} ends the watch
+   */
+  watch(tenure, lost) {
+    const watched = { ...tenure };
+    const end = () => {
+      this.#watched.delete(watched);
+      this.lossHandlers.delete(tell);
+    };
+    const tell = () => {
+      end();
+      lost();
+    };
+    this.#watched.add(watched);
+    this.lossHandlers.add(tell);
+    if (tenure.losses !== this.#losses) tell();
+    else if (this.#welcome && this.#holds && this.#isLost(performance.now())) this.#tellLoss();
+    return end;
   }
 
   /**
@@ -307,6 +342,8 @@ class Session {
 
   pong({ leader }) {
     if (this.#pings.length === 0) return;
+    this.#missesLeader = leader === false;
+    if (!this.#missesLeader) this.#inCluster.answered(this.#pings[0]);
     if (this.#lookout) {
       this.#life.answered(this.#pings.shift()); // receipts stay: a host that is cut off cannot pass them on
       this.#lookout.ponged(leader !== false);
@@ -395,13 +432,19 @@ class Session {
    */
   #isLost(ms) {
     const { lease } = this.#welcome;
-    if (this.#holds) return this.#inDoubt || this.#life.mayHaveEnded(ms);
+    if (this.#holds) return this.#inDoubt || this.#life.mayHaveEnded(ms) || this.#isCutOff(ms);
     return lease > 0 && this.#life.silentFor(ms) >= Math.max(lease, this.#options.patience);
+  }
+
+  #isCutOff(ms) {
+    return this.#missesLeader && this.#inCluster.mayHaveEnded(ms)
+      && [...this.#watched].some(({ grantedMs }) => grantedMs + CONFIRMATION_MS <= ms);
   }
 
   /** The host does not repeat the answers of a session that has ended, so nobody knows what became of sent calls. */
   #lose() {
     this.#welcome = undefined;
+    this.#losses++;
     this.#goodbye = goodbye(this.#numbers);
     this.#tellLoss();
     this.#failSent(`its session was lost: ${this.#trouble.message}`);
@@ -449,7 +492,8 @@ class Session {
   #lookAtSession(now) {
     const lease = this.#welcome?.lease ?? 0;
     if (this.#welcome && !this.#closing && this.#isLost(now + this.#tickMs(lease))) {
-      this.#trouble ??= new errors.Unavailable('the host has been silent for too long');
+      this.#trouble ??= new errors.Unavailable(
+        `the host has ${this.#missesLeader ? 'reached no leader' : 'been silent'} for too long`);
       this.#lose();
       this.#link?.close(this.#trouble.message);
       return;

@@ -19,6 +19,12 @@ const TARGET = Symbol('target');
 /** The terms of a proxy's calls, as with() has set them. */
 const TERMS = Symbol('terms');
 
+/** The session of a proxy. */
+const SESSION = Symbol('session');
+
+/** The signal of a hold, for the client itself: a program that reads `signal` asks to hear of a loss. */
+const SIGNAL = Symbol('signal');
+
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
   constructor(name, parameters, overload) {
@@ -178,11 +184,16 @@ class Caller {
     return this.#terms;
   }
 
+  get session() {
+    return this.#session;
+  }
+
   async call(target, operation, given, args = operation.encode(given)) {
     const madeMs = performance.now();
     const { signal, guard, idempotencyKey, timeout = operation.timeout(given) } = this.#terms;
     signal?.throwIfAborted();
-    if (guard?.signal?.aborted) throw guard.signal.reason; // the lock was lost
+    const loss = guard?.[SIGNAL] ?? guard?.signal;
+    if (loss?.aborted) throw loss.reason;
     target.prepare(operation, given);
     const waits = operation.waits(given);
     const trace = this.#session.traceFields();
@@ -202,7 +213,8 @@ class Caller {
         if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
         try {
           const answer = this.#send(target, call, gone);
-          const result = await (hold && operation.name === 'lost' ? hold.lost(given[0], answer) : answer);
+          const result = await (hold && operation.name === 'lost'
+            ? hold.lost(given[0], answer, this.#terms.asked) : answer);
           hold?.learn(result, madeMs);
           return result;
         } catch (error) {
@@ -278,6 +290,10 @@ class SharedObject {
 
   get [TERMS]() {
     return this.#caller.terms;
+  }
+
+  get [SESSION]() {
+    return this.#caller.session;
   }
 
   [CALL](operation, given, args) {
@@ -356,4 +372,4 @@ class SharedObject {
   }
 }
 
-module.exports = { CALL, Caller, Operation, SharedObject, TARGET, TERMS, Target, onAbort };
+module.exports = { CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, onAbort };

@@ -4,7 +4,7 @@ const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
 const { map } = require('./pool-map.js');
-const { CALL, Operation, SharedObject, TERMS } = require('./shared-object.js');
+const { CALL, Operation, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
 
 /** `put_nowait` is `putNowait`, as in the Java client. */
 const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
@@ -112,12 +112,25 @@ function using(leaseName, releaseName) {
     const holder = this.with({ signal: undefined, timeout: undefined }); // an aborted user must still release it
     const releaser = holder.with({ timeout: Math.max(this[TERMS].timeout ?? 0, release.timeout([])) });
     const lost = new AbortController();
-    holder.lost(token).then((how) => {
+    let ask;
+    const asked = new Promise((resolve) => {
+      ask = resolve;
+    });
+    holder.with({ asked }).lost(token).then((how) => {
       if (how !== 'released') lost.abort(new errors.NotOwner(`the lock '${name}' was lost: ${how}`));
     }, () => {}); // this client was closed
+    const hold = {
+      lock: name,
+      token,
+      get signal() {
+        ask();
+        return lost.signal;
+      },
+    };
+    Object.defineProperty(hold, SIGNAL, { value: lost.signal });
     let result;
     try {
-      result = await work({ lock: name, token, signal: lost.signal });
+      result = await work(hold);
     } catch (error) {
       await releaser[CALL](release, []).catch(() => {}); // the first error counts
       throw error;

@@ -1,8 +1,10 @@
 """One connection for all tasks of an event loop."""
 import asyncio
 import contextlib
+import math
 import random
 import time
+import weakref
 from collections import deque
 from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
 
@@ -67,9 +69,21 @@ class _Keeper:
 
     def __init__(self) -> None:
         self.on_tick: List[Callable[[], None]] = []
+        self.tenures: Any = weakref.WeakSet()
+        self.looks_at = math.inf
 
     def count(self, holds: int = 0) -> None:
         pass
+
+    def look_at(self, when: float) -> None:
+        if when < self.looks_at:
+            self.looks_at = when
+            asyncio.get_running_loop().call_later(when - time.monotonic(), self._look_now)
+
+    def _look_now(self) -> None:
+        self.looks_at = math.inf
+        for look in self.on_tick:
+            asyncio.get_running_loop().call_soon(look)
 
 
 class Connection:
@@ -246,7 +260,7 @@ class Connection:
         if self.backlog:
             self.go_on()
         self.heard, self.away_since, self.attempts = time.monotonic(), None, 0
-        if self.probing and not self.session.pinged:
+        if self.probing and not self.session.pinged and not self.session.is_given_up:
             self.probing = False
             for call in self.session.unanswered():
                 if not call.sent:
@@ -380,6 +394,7 @@ class Connection:
         for call in lost:
             self._answered(call)
         self.go_on()
+        self._leave_given_up()  # that may have happened since the handshake
         lookout = Lookout.of(self.session, address)
         if lookout is not None:
             self._look_out(stream, lookout)
@@ -388,6 +403,17 @@ class Connection:
             tell("%s no longer has the session of this program; what the program held is lost", self.settings)
             for told in self.on_lost:
                 self.loop.call_soon(told)
+
+    def give_up_session(self, ident: str) -> None:
+        """Continues in another session. The cluster ends this one when its lease has passed. Any thread may call it."""
+        self.session.given_up, self.trouble = ident, "it reaches no leader"
+        if self.stream is not None and not self.closed:
+            self.probing = True  # further calls wait for the next session
+            self.loop.call_soon_threadsafe(self._leave_given_up)
+
+    def _leave_given_up(self) -> None:
+        if self.stream is not None and self.session.is_given_up:
+            self._abort(self.stream)
 
     def _look_out(self, stream: _Stream, lookout: Lookout) -> None:
         """Ends the connection if there is a better host, at which the next one begins."""

@@ -17,7 +17,7 @@ class Job(BaseJob[V]):
 
     async def fail(self, error: object, retry: bool = True, delay: Optional[Span] = None) -> None:
         """Gives the job back now, with a delay of your own. Without retry, it becomes a dead letter."""
-        if self._claim():
+        if self._settles():
             with self._consumer._settling():
                 await self._queue.fail(*self._failure(error, retry, delay))
 
@@ -36,7 +36,7 @@ class Job(BaseJob[V]):
         self._extender.cancel()
         if error is not None:
             await self.fail(error, delay=None if goes_on else 0)
-        elif self._claim():
+        elif self._settles():
             with self._consumer._settling():
                 await self._queue.acknowledge(self.id)
         return goes_on

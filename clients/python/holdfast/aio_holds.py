@@ -35,5 +35,5 @@ class Held(Dict[str, Any], Watched):
         return self
 
     async def __aexit__(self, *error: Any) -> None:
-        if self.lost is None:
+        if self._loss() is None:
             await self.release()

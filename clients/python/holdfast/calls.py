@@ -70,7 +70,7 @@ class _Guarded:
         self._line.post(call)
 
     def _check(self, call: Call) -> None:
-        how = self._held.lost
+        how = self._held._loss()
         if how is not None:
             raise StaleToken("%s did not run: the lock '%s', which guards it, is no longer held (%s)"
                              % (call, self._held.lock._at.name, how))

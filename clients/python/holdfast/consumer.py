@@ -31,7 +31,7 @@ class Job(BaseJob[V]):
 
     def fail(self, error: object, retry: bool = True, delay: Optional[Span] = None) -> None:
         """Gives the job back now, with a delay of your own. Without retry, it becomes a dead letter."""
-        if self._claim():
+        if self._settles():
             with self._consumer._settling():
                 self._queue.fail(*self._failure(error, retry, delay))
 
@@ -56,7 +56,7 @@ class Job(BaseJob[V]):
             if INTERRUPT is not None and self._earlier is not None:
                 signal.signal(INTERRUPT, self._earlier)
         if error is None:
-            if self._claim():
+            if self._settles():
                 with self._consumer._settling():
                     self._queue.acknowledge(self.id)
             return False

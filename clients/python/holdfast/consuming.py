@@ -10,6 +10,7 @@ from .backoff import backoff_pause
 from .errors import NoSuchObject, NotOwner, ObjectGone, Timeout, Unavailable, Unknown
 from .outages import tell
 from .results import Delivery
+from .tenures import Tenure
 from .times import Span, in_seconds
 
 V = TypeVar("V")
@@ -117,6 +118,8 @@ class BaseJob(Generic[V]):
         self._until = math.inf
         self._lost: Optional[Exception] = None
         self._open = [True]
+        self._tenure = Tenure(queue._line)
+        self._taken: Optional[Exception] = None  # what `lost` has found out, before the loop acts on it
 
     @property
     def item(self) -> V:
@@ -137,7 +140,13 @@ class BaseJob(Generic[V]):
     @property
     def lost(self) -> Optional[Exception]:
         """Why the work should end: the time limit is over, or the lease is lost. None until then."""
-        return self._lost
+        if self._open and self._taken is None:
+            self._tenure.give_up_if_due()
+            if self._tenure.is_over():
+                self._taken = NotOwner("delivery %d has ended with the session of this program, which could not reach "
+                                       "its host or its cluster; stop the work, because the job is delivered again"
+                                       % self.id)
+        return self._lost or self._taken
 
     def _enter(self) -> None:
         if self._entered or not self._open:
@@ -147,18 +156,27 @@ class BaseJob(Generic[V]):
 
     def _claim(self) -> bool:
         """True for the first who wants to end the delivery."""
+        self._tenure.end()
         try:
             return self._open.pop()
         except IndexError:
             return False
+
+    def _settles(self) -> bool:
+        """As _claim. Work that has stopped because its job was lost must not count as done."""
+        if not self._claim():
+            return False
+        if self._taken is not None:
+            tell("a job of %r is lost: %s", self._queue, self._taken)
+        return self._taken is None
 
     def _pause(self) -> float:
         """Until the next extension, of which one may fail without harm."""
         return max(0.001, min(self._consumer._lease / 3, self._until - time.monotonic()))
 
     def _overdue(self) -> Optional[Exception]:
-        if time.monotonic() < self._until:
-            return None
+        if self._taken is not None or time.monotonic() < self._until:
+            return self._taken
         return TimeoutError("the job ran for longer than its time_limit of %g s" % self._consumer._time_limit)
 
     def _failure(self, error: object, retry: bool = True, delay: Optional[Span] = None) -> Tuple[int, str, bool, float]:

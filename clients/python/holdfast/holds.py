@@ -1,10 +1,12 @@
 """What a program has of a lock, and how it learns that it has lost it."""
+import math
 import threading
 import time
 from typing import TYPE_CHECKING, Any, Callable, List, Optional
 
 from .holders import Claim
 from .protocol import Call
+from .tenures import Tenure
 from .times import Time, in_ms
 
 if TYPE_CHECKING:
@@ -19,7 +21,7 @@ class Watched:
         self._claim = claim
         self.lock, self.token = lock, hold["token"]
         self._line = lock._line
-        self._session = lock._line.session.id
+        self._tenure = Tenure(lock._line)
         self._how: Optional[str] = None
         self._told: List[Callable[[str], None]] = []
         self._watched = threading.RLock()  # a signal handler may interrupt the thread that has it
@@ -34,11 +36,16 @@ class Watched:
     def lost(self) -> Optional[str]:
         """How it ended: "released", "expired", "session_ended", or "dropped" with the lock itself. None as long as
         nobody else can have the lock."""
+        if self._how is None and self.lock._is_owned():  # otherwise no session's end releases it
+            self._tenure.give_up_if_due()
+        return self._loss()
+
+    def _loss(self) -> Optional[str]:
+        """As `lost`, but an outage of the cluster does not cost the program its session."""
         if self._how is None:
             if self._until is not None and time.monotonic() > self._until:
                 self._end("expired")
-            elif (self._line.session.id != self._session
-                  or self._line.away_since is not None and self._line.session.may_have_ended()):
+            elif self._tenure.is_over() or self._line.away_since is not None and self._line.session.may_have_ended():
                 self._end("session_ended")
         return self._how
 
@@ -56,10 +63,15 @@ class Watched:
 
     def _claim_for(self, op: str) -> Any:
         """Once the hold has ended, its name may be that of a later hold, which only its own caller may touch."""
-        return self._claim if self._claim is not None and self.lost is None else self.lock._claim(op)
+        return self._claim if self._claim is not None and self._loss() is None else self.lock._claim(op)
 
     def _look(self) -> None:
-        self.lost
+        if self.lost is None:
+            until = self._tenure.surely_until() if self.lock._is_owned() else math.inf
+            if self._line.away_since is not None:
+                until = min(until, self._line.session.surely_until())
+            if until < math.inf:  # the host will not say when a lease ends, and the next tick may be too late
+                self._line.keeper.look_at(min(until, self._until or math.inf))
 
     def _session_lost(self) -> None:
         self._end("session_ended")
@@ -76,6 +88,7 @@ class Watched:
             if self._how is not None:
                 return
             self._how = how
+            self._tenure.end()
             told, self._told = self._told, []
             if self._is_watched:
                 self._line.on_lost.remove(self._session_lost)
@@ -108,5 +121,5 @@ class Held(Watched):
         return self
 
     def __exit__(self, *error: Any) -> None:
-        if self.lost is None:
+        if self._loss() is None:
             self.release()

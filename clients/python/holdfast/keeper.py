@@ -1,5 +1,6 @@
 """The background thread of a connection. It runs only while the program must hear of something without waiting."""
 import contextlib
+import math
 import socket
 import sys
 import threading
@@ -29,6 +30,9 @@ class Keeper:
         self.lock: Any = threading.RLock()  # a signal handler may interrupt the thread that has it
         self.holds = 0  # locks that the program has: the session must not end because nobody looks after it
         self.promises = 0  # calls with a callback: their answers must be read
+        self.tenures: Any = weakref.WeakSet()  # in a cluster: pings must find out whether the host reaches a leader
+        self.timer: Optional[threading.Timer] = None
+        self.looks_at = math.inf  # when that timer is due
         self.on_tick: List[Callable[[], None]] = []  # called at least once a second
         self.watches = False  # whether the connection has to notice that its host is cut off
         self.thread: Optional[threading.Thread] = None
@@ -46,7 +50,7 @@ class Keeper:
             return not self._is_needed() or self.thread is not None or self._start()
 
     def _is_needed(self) -> bool:
-        return self.holds + self.promises > 0 or self.watches
+        return self.holds + self.promises + len(self.tenures) > 0 or self.watches
 
     def _start(self) -> bool:
         self.alarm = socket.socketpair()  # here, because a fork may come before the thread has run
@@ -59,6 +63,26 @@ class Keeper:
             self.thread = None
             self.silence()
             return False
+
+    def look_at(self, when: float) -> None:
+        """Also calls `on_tick` at that time, on another thread, because this one may then be waiting for a host."""
+        with self.lock, contextlib.suppress(RuntimeError):  # the program ends, or has too many threads
+            if when < self.looks_at:
+                if self.timer is not None:
+                    self.timer.cancel()
+                self.timer = threading.Timer(when - time.monotonic(), self._look_now)
+                self.timer.daemon = True
+                self.timer.start()
+                self.looks_at = when
+
+    def _look_now(self) -> None:
+        with self.lock:
+            self.looks_at = math.inf
+        for look in list(self.on_tick):
+            try:
+                look()
+            except Exception:  # a callback's own; the other holders must be told, too
+                sys.excepthook(*sys.exc_info())
 
     def pause(self) -> None:
         """Ends the thread for a moment, if it is not in the middle of something."""

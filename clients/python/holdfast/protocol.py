@@ -228,6 +228,9 @@ class Session:
         self.server = ""  # what the host calls itself
         self.node = ""  # the id of the host in its cluster; empty if it has none, or is too old to say
         self.misses_leader = False  # whether its last pong said so
+        self.led = 0.0  # the host reached a leader at this time
+        self.ponged = 0.0  # when the host last said whether it does
+        self.given_up: Optional[str] = None  # the id of a session whose holders were told that it is lost
         self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
@@ -241,6 +244,11 @@ class Session:
     def longest_answer(self) -> int:
         """What is longer than this is no frame of the host."""
         return max(2 * LONGEST_FRAME, self.most_bytes)
+
+    @property
+    def is_given_up(self) -> bool:
+        """Whether the next connection must begin another session."""
+        return self.id is not None and self.id == self.given_up
 
     # ---------------------------------------------------------------- calls
 
@@ -294,8 +302,7 @@ class Session:
             if frame.get("type") == "err":
                 error = frame.get("error") or {}
                 raise BY_CODE.get(str(error.get("code")), Unavailable)(str(frame.get("message")))
-            self.confirmed, self.pinged = max(self.confirmed, self.pinged), 0.0  # a pong
-            self.misses_leader = frame.get("leader") is False
+            self._pong(frame.get("leader") is False)
             return None
         try:
             call = self.pending.get(int(address))
@@ -319,6 +326,12 @@ class Session:
         if call.sent > self.confirmed:
             self.confirmed = call.sent
         return call
+
+    def _pong(self, misses_leader: bool) -> None:
+        if not misses_leader:
+            self.led = max(self.led, self.pinged)
+        self.misses_leader, self.ponged = misses_leader, time.monotonic()
+        self.confirmed, self.pinged = max(self.confirmed, self.pinged), 0.0
 
     def settle(self, call: Call) -> None:
         """The program has the result of this call, or nobody wants it."""
@@ -421,7 +434,7 @@ class Session:
             wish["idle"] = int(settings.idle * 1000)
         if settings.user is not None:
             wish["user"] = settings.user
-        if self.id is not None:
+        if self.id is not None and not self.is_given_up:
             wish["resume"] = {"session": self.id,
                               "proof": _base64(_proof(self.secret, b"holdfast resume 1", challenge, nonce))}
         asked = time.monotonic()
@@ -433,6 +446,11 @@ class Session:
                                    _proof(settings.key, b"holdfast server 1", challenge, nonce)):
             raise Denied("what listens at this address does not have the key: it is not your host")
         resumed = bool(welcome["resumed"])
+        if resumed and self.is_given_up:
+            raise Unavailable("the session was given up while the host resumed it")
+        if not resumed:
+            self.given_up = None
+        self.led = self.ponged = asked
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
         self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
         self.ignores_keys = not welcome.get("idempotency_keys")
@@ -488,13 +506,20 @@ class Session:
 
     def may_have_ended(self) -> bool:
         """Whether the host may have ended the session, and released what it held."""
-        return time.monotonic() - self.confirmed > self.settings.lease * 0.99
+        return self.is_given_up or time.monotonic() > self.surely_until()
+
+    def surely_until(self) -> float:
+        """Until when a host that is silent surely keeps the session."""
+        return self.confirmed + self.settings.lease * 0.99
 
     def should_ping(self, silence: float) -> bool:
         """Whether it is time to tell the host that this program lives.
 
         @param silence: after which a connection is dead"""
-        return not self.pinged and time.monotonic() - self.confirmed >= min(silence, self.settings.idle or silence) / 3
+        now = time.monotonic()
+        # in a cluster also while answers come, because only a pong says whether the host reaches a leader
+        is_due = self.node != "" and now - self.ponged >= max(0.5, min(4.0, self.settings.lease / 16))
+        return not self.pinged and (is_due or now - self.confirmed >= min(silence, self.settings.idle or silence) / 3)
 
     def doubt(self) -> None:
         """Holders are told that they may have lost what they hold. So the session must not go on with it."""

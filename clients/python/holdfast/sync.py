@@ -398,7 +398,7 @@ class Connection:
         stream = self.stream
         if stream is None:
             self._connect(deadline)
-        elif self.probing and not self.session.pinged:
+        elif self.probing and not self.session.pinged and not self.session.is_given_up:
             self._go_on(stream)
         else:
             self._read(stream)
@@ -517,6 +517,17 @@ class Connection:
             self.frames = Frames()
             stream.end()
             stream.close()
+
+    def give_up_session(self, ident: str) -> None:
+        """Continues in another session. The cluster ends this one when its lease has passed."""
+        self.session.given_up, self.trouble = ident, "it reaches no leader"
+        self._leave_given_up()
+
+    def _leave_given_up(self) -> None:
+        stream = self.stream
+        if stream is not None and self.session.is_given_up:
+            self.probing = True  # further calls wait for the next session
+            stream.end()
 
     def _connect(self, deadline: Optional[float] = None) -> None:
         """Tries one address, after a pause if others have failed. @param deadline: of the call that waits for it"""
@@ -736,6 +747,7 @@ class Connection:
     def attend(self) -> None:
         """Reads for callbacks, or only sees to it that the connection lives."""
         self._free()
+        self._leave_given_up()  # another thread may have been resuming it
         promised = self.keeper.promises > 0
         patience = self.poll if promised else 0
 
@@ -748,7 +760,7 @@ class Connection:
                 self._broken(stream)
             if promised and self.away_since is not None:
                 self._give_up()
-        if not self._while_reading(read, patience):
+        if not self._while_reading(read, patience) or self.session.node:
             self._ping()
         self._look_out()
 
