@@ -12,11 +12,13 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deploys a durable object or a singleton on one node: checks its class, and gives the recipe to the host. */
-final class RecipeDeployment {
+@ApiStatus.Internal
+public final class RecipeDeployment {
   private static final Logger log = LoggerFactory.getLogger(SharedVerticle.class);
   private static final long SAY_AFTER_MS = 5_000;
 
@@ -36,6 +38,11 @@ final class RecipeDeployment {
             });
           }
         });
+  }
+
+  /** For {@code holdfast preflight}: checks the class as a deployment does, and returns its type. Blocks. */
+  public static ObjectType typeOf(Recipe recipe) {
+    return read(recipe, false);
   }
 
   /** Reads the files of the class, which an event loop must not. */
