@@ -119,6 +119,17 @@ public final class Actors implements Deployable {
     return new DryReader(read(deployment), readTasks(deployment), wallMs);
   }
 
+  /**
+   * For {@code holdfast preflight}: these classes and tasks, and those of another deployment.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Actors plus(Actors other) {
+    return new Actors(Stream.concat(classes.stream(), other.classes.stream()).toList(),
+        Stream.concat(tasks.stream(), other.tasks.stream()).toList());
+  }
+
   /** For no host: their actors have no {@code vertx}. */
   List<ActorClass> read() {
     return read(new ActorDeployment((Vertx) null));

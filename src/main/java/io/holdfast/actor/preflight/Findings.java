@@ -52,7 +52,7 @@ public final class Findings {
 
   /** Names a type in the report, even if it has no values. */
   public void expect(String type) {
-    fitting.put(type, new TreeMap<>(Comparator.comparing((String place) -> !place.equals("state"))
+    fitting.putIfAbsent(type, new TreeMap<>(Comparator.comparing((String place) -> !place.equals("state"))
         .thenComparing(place -> !place.equals("entry")).thenComparing(Comparator.naturalOrder())));
   }
 
@@ -60,7 +60,7 @@ public final class Findings {
   public void add(String type, Review review) {
     review.caution().ifPresent(one -> add(type, review.place(), one, review.where()));
     if (review.objections().isEmpty()) {
-      fitting.get(type).merge(review.place(), 1L, Long::sum);
+      addFitting(type, review.place());
     }
     review.objections().forEach(one -> add(type, review.place(), one.severity(), one.reason(), review.where()));
     if (review.to() > 0) {
@@ -69,8 +69,24 @@ public final class Findings {
     }
   }
 
+  void addFitting(String type, String place) {
+    fitting.get(type).merge(place, 1L, Long::sum);
+  }
+
+  private static String subject(String type, String name, long version) {
+    return type + "." + name + "@" + version;
+  }
+
+  /** Adds a warning that concerns no single value, unless it was accepted. */
+  void warn(String type, String place, String name, long version, String sentence) {
+    String subject = subject(type, name, version);
+    if (!accepted.contains(subject)) {
+      add(type, place, Severity.WARNING, sentence + IF_MEANT + subject);
+    }
+  }
+
   void add(String type, String place, Review.Caution caution, String example) {
-    String subject = type + "." + caution.name() + "@" + caution.version();
+    String subject = subject(type, caution.name(), caution.version());
     if (!accepted.contains(subject)) {
       add(type, place, Severity.CAUTION, caution.reason() + IF_MEANT + subject, example);
     }

@@ -3,6 +3,7 @@ package io.holdfast.cli.commands;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.preflight.Findings;
 import io.holdfast.actor.preflight.NewCode;
+import io.holdfast.actor.preflight.ObjectPreflight;
 import io.holdfast.actor.preflight.Preflight;
 import io.holdfast.actor.preflight.Severity;
 import io.holdfast.actor.preflight.Trial.Objection;
@@ -10,14 +11,19 @@ import io.holdfast.cli.preflight.HostData;
 import io.holdfast.cli.preflight.PythonModule;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.RecipeDeployment;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.binding.RecordForm;
+import io.holdfast.object.instance.Recipe;
 import io.holdfast.server.settings.DeployedClasses;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +44,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  holdfast preflight --classpath shop-2.jar --actors shop.OrderActor --tasks shop.Bank",
       "  holdfast preflight --classpath shop-2.jar --factory shop.Main.actors",
+      "  holdfast preflight --classpath hr-2.jar --factory hr.Main.objects",
       "  holdfast preflight shop      check the actors and tasks of shop.py",
       "",
       "Exit codes: 0 no problems; 1 problems, or the host refused; 2 bad usage, or code that cannot be loaded; 3 no "
@@ -59,8 +66,8 @@ public final class PreflightCommand implements CliCommand {
   @Option(names = "--tasks", paramLabel = "CLASS[:N]", split = ",", description = "Java classes of tasks; repeatable.")
   private List<String> tasks;
 
-  @Option(names = "--factory", paramLabel = "CLASS.METHOD", description = "A static method that returns the Actors to "
-      + "check, for classes whose constructors have parameters. It takes nothing, or a Vertx.")
+  @Option(names = "--factory", paramLabel = "CLASS.METHOD", description = "A static method that returns what to check: "
+      + "Actors, a SharedVerticle, or a collection or array of these. It takes nothing, or a Vertx.")
   private String factory;
 
   @Option(names = "--classpath", paramLabel = "PATH", description = "Jars and directories with these classes.")
@@ -96,16 +103,17 @@ public final class PreflightCommand implements CliCommand {
     }
     Findings report = reporting.newReport();
     return client.converse(terminal, (vertx, objects) -> Future.future(done -> new Thread(() -> {
-      try (NewCode code = hasJava ? instantiate(load(settings, terminal, vertx), vertx)
+      List<Recipe> recipes = new ArrayList<>();
+      try (NewCode code = hasJava ? instantiate(load(settings, terminal, vertx, recipes), vertx)
           : new PythonModule(terminal, module.split(":", 2)[0], client.sharedKey(terminal))) {
-        if (code.declared().isEmpty()) {
-          throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors; give "
-              + "the code that you are about to deploy");
-        } else if (client.isUser()) {
-          terminal.say("states and entries are checked only for the actors that this user may read");
+        HostData host = new HostData(objects);
+        if (!code.declared().isEmpty()) {
+          checkActors(host, code, report, terminal);
+        } else if (recipes.isEmpty()) {
+          throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors"
+              + (hasJava ? ", durable object or singleton" : "") + "; give the code that you are about to deploy");
         }
-        new Preflight(new HostData(objects), code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK),
-            report, checked -> show(checked, terminal)).run();
+        new ObjectPreflight(host, vertx, recipe -> RecipeDeployment.typeOf(recipe).name(), report).run(recipes);
         done.complete(reporting.print(report, client.json(), terminal));
       } catch (RuntimeException | Error e) {
         done.fail(e);
@@ -113,10 +121,26 @@ public final class PreflightCommand implements CliCommand {
     }, "preflight").start()));
   }
 
-  private Actors load(Settings settings, Terminal terminal, Vertx vertx) {
+  private void checkActors(HostData host, NewCode code, Findings report, Terminal terminal) {
+    if (client.isUser()) {
+      terminal.say("states and entries are checked only for the actors that this user may read");
+    }
+    new Preflight(host, code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK), report,
+        checked -> show(checked, terminal)).run();
+  }
+
+  /** Returns the actors, and adds the durable objects and singletons to the list. Other verticles store nothing. */
+  private Actors load(Settings settings, Terminal terminal, Vertx vertx, List<Recipe> recipes) {
     DeployedClasses classes = new DeployedClasses(settings.texts(Setting.CLASSPATH), settings.source(Setting.CLASSPATH),
         terminal, getClass().getClassLoader());
-    Actors all = factory == null ? Actors.of() : classes.ofFactory(factory, vertx, "--factory");
+    Actors all = Actors.of();
+    for (Deployable each : factory == null ? List.<Deployable>of() : classes.ofFactory(factory, vertx, "--factory")) {
+      if (each instanceof Actors more) {
+        all = all.plus(more);
+      } else if (each instanceof SharedVerticle shared) {
+        shared.recipe().ifPresent(recipes::add);
+      }
+    }
     for (String name : settings.texts(Setting.ACTORS)) {
       all = classes.actors(all, name, settings.source(Setting.ACTORS));
     }

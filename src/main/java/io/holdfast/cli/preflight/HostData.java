@@ -1,6 +1,7 @@
 package io.holdfast.cli.preflight;
 
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.preflight.ObjectPreflight.StoredObjects;
 import io.holdfast.actor.preflight.StoredData;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
@@ -13,6 +14,7 @@ import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedSchedule;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -21,7 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** What a running host has stored, as far as the client may read it. */
 @ApiStatus.Internal
-public final class HostData implements StoredData {
+public final class HostData implements StoredData, StoredObjects {
   private final SharedObjects objects;
   private final HostOperations host;
   private volatile boolean hasAllCalls = true;
@@ -81,5 +83,15 @@ public final class HostData implements StoredData {
   @Override
   public Future<List<ScheduledJob>> jobs(String schedule, String after) {
     return objects.existing(SharedSchedule.class, schedule).jobs(after, PAGE);
+  }
+
+  @Override
+  public Future<DictValue> describe(String object) {
+    return objects.describe(object);
+  }
+
+  @Override
+  public Future<DictValue> facts(String object) {
+    return objects.call(object, "facts").map(DictValue.class::cast);
   }
 }

@@ -6,6 +6,7 @@ import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import io.holdfast.types.BuiltInTypes;
+import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.lang.reflect.Constructor;
@@ -18,6 +19,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -139,9 +144,10 @@ public final class DeployedClasses {
   }
 
   /** Returns what the static method {@code CLASS.METHOD} gives, which takes nothing or a Vertx. */
-  public Actors ofFactory(String text, Vertx vertx, String source) {
+  public List<Deployable> ofFactory(String text, Vertx vertx, String source) {
     Function<String, UsageException> refused = why -> UsageException.unusable(source, text, why);
-    String cure = "give CLASS.METHOD of a static method that returns Actors, and takes nothing or a Vertx";
+    String cure = "give CLASS.METHOD of a static method that returns Actors, a SharedVerticle, or a collection or "
+        + "array of these, and takes nothing or a Vertx";
     int dot = text.lastIndexOf('.');
     if (dot < 1) {
       throw refused.apply(cure);
@@ -150,15 +156,28 @@ public final class DeployedClasses {
       Method method = Stream.of(load(text.substring(0, dot), refused).getDeclaredMethods())
           .filter(each -> each.getName().equals(text.substring(dot + 1)) && Modifier.isStatic(each.getModifiers())
               && (each.getParameterCount() == 0 || List.of(each.getParameterTypes()).equals(List.of(Vertx.class)))
-              && each.getReturnType() == Actors.class).findFirst().orElseThrow(() -> refused.apply(cure));
+              && canGiveDeployables(each.getReturnType()))
+          .min(Comparator.comparing(each -> each.getReturnType() != Actors.class)) // as before there was a choice
+          .orElseThrow(() -> refused.apply(cure));
       method.setAccessible(true);
-      if ((method.getParameterCount() == 0 ? method.invoke(null) : method.invoke(null, vertx)) instanceof Actors all) {
-        return all;
+      Object result = method.getParameterCount() == 0 ? method.invoke(null) : method.invoke(null, vertx);
+      Collection<?> all = result instanceof Collection<?> several ? several
+          : result instanceof Object[] array ? Arrays.asList(array) : Collections.singleton(result);
+      for (Object each : all) {
+        if (!(each instanceof Deployable)) {
+          throw refused.apply("it has returned " + (each == null ? "null" : "a " + each.getClass().getName())
+              + "; return the Actors" + (method.getReturnType() == Actors.class ? "" : " and SharedVerticles"));
+        }
       }
-      throw refused.apply("it has returned null; return the Actors");
+      return all.stream().map(Deployable.class::cast).toList();
     } catch (ReflectiveOperationException | LinkageError e) {
       throw refused.apply("it has failed: " + Terminal.oneLine(Objects.requireNonNullElse(e.getCause(), e).toString()));
     }
+  }
+
+  private static boolean canGiveDeployables(Class<?> result) {
+    return Stream.of(Deployable.class, Deployable[].class, Collection.class)
+        .anyMatch(kind -> kind.isAssignableFrom(result));
   }
 
   private static <T> Actors withTasks(Actors before, Class<T> type, Object instance, String[] parts) {
