@@ -93,7 +93,7 @@ final class KeeperProcess implements AutoCloseable {
   }
 
   /**
-   * Is told {@code actors|senders|counters DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
+   * Is told {@code actors|senders|counters|fields DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
    * {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
@@ -104,7 +104,7 @@ final class KeeperProcess implements AutoCloseable {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
     Path directory = Files.createDirectories(Path.of(arguments[1]));
     Keeper keeper = switch (arguments[0]) {
-      case "actors", "senders", "keys", "counters" ->
+      case "actors", "senders", "keys", "counters", "fields" ->
           new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       case "carts" -> new CartKeeper(directory);

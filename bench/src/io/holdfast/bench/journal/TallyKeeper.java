@@ -3,8 +3,11 @@ package io.holdfast.bench.journal;
 import static io.holdfast.kit.Await.until;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.bench.journal.DurableFields.Employee;
+import io.holdfast.bench.journal.DurableFields.EmployeeView;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Context;
@@ -27,7 +30,7 @@ final class TallyKeeper implements Keeper {
   private final List<Supplier<Future<?>>> adds;
   private int next;
 
-  /** @param kind {@code actors}, {@code senders}, {@code keys} or {@code counters} */
+  /** @param kind {@code actors}, {@code senders}, {@code keys}, {@code counters} or {@code fields} */
   TallyKeeper(String kind, Path directory, int count) {
     host = Embedded.durable(vertx, new JournalOptions(directory));
     Embedded.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
@@ -36,10 +39,14 @@ final class TallyKeeper implements Keeper {
     Fill.run(vertx, count, MADE_AT_ONCE, key -> adds.get(key).get());
   }
 
-  private static Supplier<Future<?>> add(SharedObjects objects, String kind, int key, int count) {
+  private Supplier<Future<?>> add(SharedObjects objects, String kind, int key, int count) {
     if (kind.equals("counters")) {
       SharedCounter counter = objects.counter("counter-" + key);
       return () -> counter.add(1);
+    } else if (kind.equals("fields")) {
+      Embedded.join(vertx.deployVerticle(SharedVerticle.durable("employee-" + key, Employee.class, Employee::new)));
+      EmployeeView employee = objects.existing(EmployeeView.class, "employee-" + key);
+      return () -> employee.raise(1);
     }
     Tally tally = objects.actor(Tally.class, Integer.toString(key));
     if (kind.equals("keys")) { // each is new, and as random as a UUID
