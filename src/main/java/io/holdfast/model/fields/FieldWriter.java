@@ -25,6 +25,7 @@ import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.OfArray;
 import io.holdfast.model.fields.FieldLayout.Refused;
 import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.MetObjects.Progress;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.DictValue;
@@ -44,7 +45,6 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /** One pass that writes the fields of an instance as JSON. */
@@ -55,15 +55,6 @@ final class FieldWriter {
   static final int DEEPEST = 90;
   private static final String LEAVE_OUT = "; mark the field transient, or name it in without(), if the factory "
       + "supplies it";
-
-  /** How far the pass is with an object. */
-  private enum Progress {
-    /** It will be written in another place. */
-    RESERVED,
-    /** It is being written, and a reader can make it only after its parts. */
-    UNFINISHED,
-    WRITTEN
-  }
 
   /** Who makes the object in a place, when the state is read. */
   private enum Maker {
@@ -78,12 +69,14 @@ final class FieldWriter {
   private final NestedConstructors constructors;
   private final StateMemory memory;
   private final JsonGenerator out;
-  private final Map<Object, Progress> progress;
+  private final MetObjects progress;
+  private final ConstructorParts ofConstructors;
   private final Map<Object, Long> ids = new IdentityHashMap<>(2);
   private final Map<Object, Map<String, Value>> unknown = new IdentityHashMap<>(2);
-  private final Map<Object, Boolean> ofConstructors = new IdentityHashMap<>(2);
   private final Set<Long> unknownWritten = new HashSet<>();
   private final Deque<Object> deep = new ArrayDeque<>(); // DeepObjects, and the stored forms of unknown ones
+  private final Map<Class<?>, Items> usualMaps = new IdentityHashMap<>(2); // by their declared classes
+  private final Map<Class<?>, Items> usualCollections = new IdentityHashMap<>(2);
   private ObjectLayout table; // null unless a hash table of a library is being written
   private boolean hasNewIds;
   private JavaType lastDeclared; // items mostly have one class, and this spares their lookups
@@ -96,7 +89,8 @@ final class FieldWriter {
     this.constructors = constructors;
     this.memory = memory;
     this.out = out;
-    progress = new IdentityHashMap<>(expectedObjects);
+    progress = new MetObjects(expectedObjects);
+    ofConstructors = new ConstructorParts(layouts, made, constructors, memory, progress);
   }
 
   /** Returns false if the JSON is of no use, because an object turned out to need a number after it was written. */
@@ -128,7 +122,7 @@ final class FieldWriter {
     if (!hasNewIds) { // forget the objects that have left the state
       memory.ids = ids;
       memory.unknown = unknown;
-      memory.ofConstructors = ofConstructors;
+      memory.ofConstructors = ofConstructors.functions;
     }
     return !hasNewIds;
   }
@@ -162,8 +156,10 @@ final class FieldWriter {
       out.writeNull();
     } else if (object instanceof String text && wanted == String.class) {
       ValueJson.write(out, new StringValue(text));
-    } else if (object instanceof Long number && wanted == Long.class) {
+    } else if (object instanceof Long number && (wanted == Long.class || wanted == long.class)) {
       ValueJson.write(out, IntValue.of(number));
+    } else if (object instanceof Boolean flag && wanted == boolean.class) {
+      out.writeBoolean(flag);
     } else if (object instanceof Integer number && (wanted == Integer.class || wanted == int.class)) {
       out.writeNumber(number);
     } else if (wanted != object.getClass() && !wanted.isPrimitive() && !wanted.isInstance(object)) {
@@ -210,7 +206,7 @@ final class FieldWriter {
     if (known == Progress.UNFINISHED) {
       throw new UnfitField("leads back to a " + layout.name() + " that holds it, and that cannot change after it is "
           + "made; use a mutable class there");
-    } else if (known != null) {
+    } else if (known != Progress.NONE) {
       progress.put(object, known);
       hasNewIds |= !memory.ids.containsKey(object);
       reference(SAME, Value.of(idOf(object)));
@@ -219,7 +215,7 @@ final class FieldWriter {
     String given = made == null ? null : made.pathOf(object);
     String constant = layouts.constantName(object);
     if (given != null || constant != null && !hasData(object, layout)) {
-      progress.remove(object);
+      progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
     } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null
@@ -287,7 +283,9 @@ final class FieldWriter {
 
   private FieldLayout usualFor(JavaType declared, FieldLayout actual) {
     if (actual instanceof Items items) {
-      return JdkContainers.usualFor(declared.getRawClass(), items.isMap());
+      return items.isMap()
+          ? usualMaps.computeIfAbsent(declared.getRawClass(), type -> JdkContainers.usualFor(type, true))
+          : usualCollections.computeIfAbsent(declared.getRawClass(), type -> JdkContainers.usualFor(type, false));
     } else if (declared != lastDeclared) {
       lastDeclared = declared;
       lastUsual = layouts.usualFor(declared, true);
@@ -342,8 +340,10 @@ final class FieldWriter {
       if (!items.isMap()) {
         items(((Collection<?>) object).iterator(), declared);
         return true;
-      } else if (haveTextKeys(((Map<?, ?>) object).entrySet().iterator())) {
-        entries(((Map<?, ?>) object).entrySet().iterator(), declared, true);
+      }
+      MapEntries entries = new MapEntries((Map<?, ?>) object);
+      if (entries.haveTextKeys) {
+        entries(entries, declared);
         return true;
       }
     }
@@ -362,13 +362,13 @@ final class FieldWriter {
     } else if (layout instanceof Items items) {
       Object rule = ruleToWrite(object, items, declared, maker);
       if (rule != null) {
-        noteConstantsOfItems(object, declared);
+        ofConstructors.noteConstantsOfItems(object, declared);
         out.writeFieldName(RULE);
         part(rule instanceof Comparator ? "comparator()" : UnfitField.ITEM, rule, ANY, null);
       }
       if (object instanceof Map<?, ?> map) {
         out.writeFieldName(ENTRIES);
-        entries(map.entrySet().iterator(), declared, haveTextKeys(map.entrySet().iterator()));
+        entries(new MapEntries(map), declared);
       } else {
         out.writeFieldName(ITEMS);
         items(((Collection<?>) object).iterator(), declared);
@@ -402,14 +402,6 @@ final class FieldWriter {
       return declared.getKeyType().getRawClass();
     }
     return rule;
-  }
-
-  /** A comparator is often a constant of the class that it compares. */
-  private void noteConstantsOfItems(Object object, JavaType declared) {
-    layouts.of((object instanceof Map ? keyType(declared) : itemType(declared)).getRawClass());
-    Iterator<?> all = (object instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) object).iterator();
-    Object first = all.hasNext() ? all.next() : null;
-    layouts.of(first == null ? Object.class : first.getClass());
   }
 
   static JavaType itemType(JavaType declared) {
@@ -450,47 +442,26 @@ final class FieldWriter {
     out.writeEndArray();
   }
 
-  /** Whether all keys can be those of a JSON object as they are. */
-  private static boolean haveTextKeys(Iterator<?> entries) {
-    while (entries.hasNext()) {
-      if (!(((Map.Entry<?, ?>) entries.next()).getKey() instanceof String key) || key.startsWith("@")
-          || key.startsWith("$")) {
-        return false;
-      }
-      for (int i = 0; i < key.length(); i++) {
-        if (Character.isSurrogate(key.charAt(i))) {
-          return false;
-        }
-      }
-    }
-    return true;
-  }
-
-  private void entries(Iterator<?> entries, JavaType declared, boolean haveTextKeys) throws IOException {
-    JavaType key = keyType(declared);
+  private void entries(MapEntries entries, JavaType declared) throws IOException {
     JavaType item = itemType(declared);
-    if (haveTextKeys) {
+    if (entries.haveTextKeys) {
       out.writeStartObject();
-    } else {
-      out.writeStartArray();
-    }
-    while (entries.hasNext()) {
-      Map.Entry<?, ?> entry = (Map.Entry<?, ?>) entries.next();
-      if (haveTextKeys) {
-        out.writeFieldName((String) entry.getKey());
-        part(UnfitField.ITEM, entry.getValue(), item, null);
-      } else {
-        out.writeStartArray();
-        part("keySet()", entry.getKey(), key, null);
-        part(UnfitField.ITEM, entry.getValue(), item, null);
-        out.writeEndArray();
+      for (int i = 0; i < entries.size; i++) {
+        out.writeFieldName((String) entries.key(i));
+        part(UnfitField.ITEM, entries.value(i), item, null);
       }
-    }
-    if (haveTextKeys) {
       out.writeEndObject();
-    } else {
+      return;
+    }
+    JavaType key = keyType(declared);
+    out.writeStartArray();
+    for (int i = 0; i < entries.size; i++) {
+      out.writeStartArray();
+      part("keySet()", entries.key(i), key, null);
+      part(UnfitField.ITEM, entries.value(i), item, null);
       out.writeEndArray();
     }
+    out.writeEndArray();
   }
 
   // ---------------------------------------------------------------- fields
@@ -532,11 +503,11 @@ final class FieldWriter {
     Object value = slot.get(owner);
     boolean isScalar = value == null || slot.type.isPrimitive() || value instanceof String;
     if (home != null ? !slot.isStored || !isScalar && comesFromFactory(value, home, slot)
-        : (!slot.isStored || !isScalar) && comesFromConstructor(owner, layout, slot, value)) {
+        : (!slot.isStored || !isScalar) && ofConstructors.supplies(owner, layout, slot, value)) {
       return;
     }
     out.writeFieldName(slot.key);
-    if (home == null && !isScalar && hasRuleOfConstructor(owner, layout, slot, value)) {
+    if (home == null && !isScalar && ofConstructors.suppliesRule(owner, layout, slot, value)) {
       progress.put(value, Progress.WRITTEN);
       define(value, layouts.of(value.getClass()), slot.type, null, Maker.CONSTRUCTOR);
     } else {
@@ -558,71 +529,13 @@ final class FieldWriter {
         || layouts.of(value.getClass()) instanceof Given given && !given.isFunction();
   }
 
-  /** Whether the field is left to the constructor of its owner. Throws if that has to supply it, and cannot. */
-  private boolean comesFromConstructor(Object owner, ObjectLayout layout, Slot slot, Object value) {
-    FieldLayout own = value == null ? null : layouts.of(value.getClass());
-    if (slot.isStored && !(own instanceof Given)) {
-      return false;
-    } else if (own == null || own instanceof Scalar) {
-      return true;
-    } else if (made != null && made.pathOf(value) != null
-        || own instanceof Given && layouts.constantName(value) != null) {
-      return false;
-    }
-    Object sample = owner instanceof Record ? null : constructors.sample(layout, owner);
-    boolean isSupplied = sample != null && (own instanceof Given given && given.isFunction() && slot.isStored
-        ? isOfConstructor(value, owner, slot.get(sample), sample)
-        : slot.get(sample) != null || !slot.isStored && !slot.isDependency);
-    if (!isSupplied && !slot.isStored) {
-      throw new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it "
-          + "in a constructor without parameters");
-    }
-    return isSupplied;
-  }
-
-  /** Whether it is a collection whose comparator or anonymous class only the constructor of its owner can make. */
-  private boolean hasRuleOfConstructor(Object owner, ObjectLayout layout, Slot slot, Object value) {
-    FieldLayout own = layouts.of(value.getClass());
-    boolean isAnonymous = own instanceof ObjectLayout sub && sub.base != null && sub.isAnonymous;
-    Object order = JdkContainers.comparatorOf(value);
-    if (!isAnonymous && (order == null || !(own instanceof Items)) || owner instanceof Record
-        || progress.containsKey(value)) {
-      return false;
-    } else if (!isAnonymous) {
-      noteConstantsOfItems(value, slot.type);
-      if (!constructors.isFunction(order) || layouts.constantName(order) != null
-          || made != null && made.pathOf(order) != null) {
-        return false;
-      }
-    }
-    Object sample = constructors.sample(layout, owner);
-    Object its = sample == null ? null : slot.get(sample);
-    return its != null && its.getClass() == value.getClass()
-        && (order == null || isOfConstructor(order, owner, JdkContainers.comparatorOf(its), sample));
-  }
-
-  private boolean isOfConstructor(Object function, Object owner, Object ofSample, Object sample) {
-    boolean isAlike = memory.ofConstructors.containsKey(function)
-        || constructors.areAlike(function, owner, ofSample, sample);
-    if (isAlike) {
-      ofConstructors.put(function, true);
-    }
-    return isAlike;
-  }
-
   private void base(Object object, ObjectLayout layout, Maker maker) throws IOException {
     if (maker == Maker.READER) {
-      Object sample = constructors.sample(layout, object);
-      Object rule = layout.base.rule().apply(object);
-      if (sample == null || !Objects.equals(rule, layout.base.rule().apply(sample))
-          && !isOfConstructor(rule, object, layout.base.rule().apply(sample), sample)) {
-        throw new UnfitField("holds a " + layout.name() + ", which none of its constructors would make again; let the "
-            + "factory make it, or give it a constructor without parameters");
-      }
+      ofConstructors.requireBase(object, layout);
     }
     if (layout.base.isMap()) {
       out.writeFieldName(ENTRIES);
-      entries(layout.items(object), layout.itemTypes, haveTextKeys(layout.items(object)));
+      entries(new MapEntries(layout.items(object), 0), layout.itemTypes);
     } else {
       out.writeFieldName(ITEMS);
       items(layout.items(object), layout.itemTypes);

@@ -1,0 +1,107 @@
+package io.holdfast.model.fields;
+
+import static io.holdfast.model.fields.FieldWriter.itemType;
+import static io.holdfast.model.fields.FieldWriter.keyType;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.fields.FieldLayout.Given;
+import io.holdfast.model.fields.FieldLayout.Items;
+import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.MetObjects.Progress;
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+
+/** Tells one pass of a {@link FieldWriter} which parts of a nested object its constructor would supply again. */
+final class ConstructorParts {
+  /** The functions that this pass has found to be those of their owners' constructors. */
+  final Map<Object, Boolean> functions = new IdentityHashMap<>(2);
+  private final FieldLayouts layouts;
+  private final FactoryObjects made; // null if the object is a constant
+  private final NestedConstructors constructors;
+  private final StateMemory memory;
+  private final MetObjects progress;
+
+  ConstructorParts(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory,
+      MetObjects progress) {
+    this.layouts = layouts;
+    this.made = made;
+    this.constructors = constructors;
+    this.memory = memory;
+    this.progress = progress;
+  }
+
+  /** Whether the field is left to the constructor of its owner. Throws if that has to supply it, and cannot. */
+  boolean supplies(Object owner, ObjectLayout layout, Slot slot, Object value) {
+    FieldLayout own = value == null ? null : layouts.of(value.getClass());
+    if (slot.isStored && !(own instanceof Given)) {
+      return false;
+    } else if (own == null || own instanceof Scalar) {
+      return true;
+    } else if (made != null && made.pathOf(value) != null
+        || own instanceof Given && layouts.constantName(value) != null) {
+      return false;
+    }
+    Object sample = owner instanceof Record ? null : constructors.sample(layout, owner);
+    boolean isSupplied = sample != null && (own instanceof Given given && given.isFunction() && slot.isStored
+        ? isOfConstructor(value, owner, slot.get(sample), sample)
+        : slot.get(sample) != null || !slot.isStored && !slot.isDependency);
+    if (!isSupplied && !slot.isStored) {
+      throw new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it "
+          + "in a constructor without parameters");
+    }
+    return isSupplied;
+  }
+
+  /** Whether it is a collection whose comparator or anonymous class only the constructor of its owner can make. */
+  boolean suppliesRule(Object owner, ObjectLayout layout, Slot slot, Object value) {
+    FieldLayout own = layouts.of(value.getClass());
+    boolean isAnonymous = own instanceof ObjectLayout sub && sub.base != null && sub.isAnonymous;
+    Object order = JdkContainers.comparatorOf(value);
+    if (!isAnonymous && (order == null || !(own instanceof Items)) || owner instanceof Record
+        || progress.get(value) != Progress.NONE) {
+      return false;
+    } else if (!isAnonymous) {
+      noteConstantsOfItems(value, slot.type);
+      if (!constructors.isFunction(order) || layouts.constantName(order) != null
+          || made != null && made.pathOf(order) != null) {
+        return false;
+      }
+    }
+    Object sample = constructors.sample(layout, owner);
+    Object its = sample == null ? null : slot.get(sample);
+    return its != null && its.getClass() == value.getClass()
+        && (order == null || isOfConstructor(order, owner, JdkContainers.comparatorOf(its), sample));
+  }
+
+  private boolean isOfConstructor(Object function, Object owner, Object ofSample, Object sample) {
+    boolean isAlike = memory.ofConstructors.containsKey(function)
+        || constructors.areAlike(function, owner, ofSample, sample);
+    if (isAlike) {
+      functions.put(function, true);
+    }
+    return isAlike;
+  }
+
+  /** Throws unless a constructor would give the JDK collection that the object extends the same rule. */
+  void requireBase(Object object, ObjectLayout layout) {
+    Object sample = constructors.sample(layout, object);
+    Object rule = layout.base.rule().apply(object);
+    if (sample == null || !Objects.equals(rule, layout.base.rule().apply(sample))
+        && !isOfConstructor(rule, object, layout.base.rule().apply(sample), sample)) {
+      throw new UnfitField("holds a " + layout.name() + ", which none of its constructors would make again; let the "
+          + "factory make it, or give it a constructor without parameters");
+    }
+  }
+
+  /** A comparator is often a constant of the class that it compares. */
+  void noteConstantsOfItems(Object object, JavaType declared) {
+    layouts.of((object instanceof Map ? keyType(declared) : itemType(declared)).getRawClass());
+    Iterator<?> all = (object instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) object).iterator();
+    Object first = all.hasNext() ? all.next() : null;
+    layouts.of(first == null ? Object.class : first.getClass());
+  }
+}
