@@ -101,12 +101,14 @@ public final class FieldWrites {
     }
   }
 
-  private record Row(String name, Timed ours, Timed jackson, Timed larger) {
+  private record Row(String name, Timed ours, Timed jackson, Timed larger, Timed largerOfJackson) {
     static Row of(String name, Supplier<Book> factory, int rounds) {
       Book book = factory.get();
+      Book large = factory.get();
       return new Row(name, new Timed(storing(book, ENTRIES), new double[rounds]),
           new Timed(() -> JACKSON.writeValueAsBytes(book), new double[rounds]),
-          new Timed(storing(factory.get(), 10 * ENTRIES), new double[rounds]));
+          new Timed(storing(large, 10 * ENTRIES), new double[rounds]),
+          new Timed(() -> JACKSON.writeValueAsBytes(large), new double[rounds]));
     }
   }
 
@@ -130,16 +132,17 @@ public final class FieldWrites {
         Row.of("a list of three objects of one field", OfTinyObjects::new, rounds));
     for (int round = 0; round < 3 * rounds; round++) { // the last third overwrites the warm-up
       for (Row row : rows) {
-        for (Timed each : List.of(row.ours, row.jackson, row.larger)) {
+        for (Timed each : List.of(row.ours, row.jackson, row.larger, row.largerOfJackson)) {
           each.run(round % rounds, millis);
         }
       }
     }
     System.out.println("| each of 1,000 entries | Holdfast, us | Jackson, us | x Jackson's time (target 2) "
-        + "| x the time with 10,000 (target 12) |");
+        + "| x the time with 10,000 (target 12) | the same for Jackson |");
     for (Row row : rows) {
-      System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.0f | %s | %s |%n", row.name, Ratios.median(row.ours.micros),
-          Ratios.median(row.jackson.micros), row.ours.against(row.jackson), row.larger.against(row.ours));
+      System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.0f | %s | %s | %s |%n", row.name,
+          Ratios.median(row.ours.micros), Ratios.median(row.jackson.micros), row.ours.against(row.jackson),
+          row.larger.against(row.ours), row.largerOfJackson.against(row.jackson));
     }
   }
 }
