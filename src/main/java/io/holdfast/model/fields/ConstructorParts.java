@@ -9,6 +9,7 @@ import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.MetObjects.Progress;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -19,6 +20,8 @@ import java.util.Objects;
 final class ConstructorParts {
   /** The functions that this pass has found to be those of their owners' constructors. */
   final Map<Object, Boolean> functions = new IdentityHashMap<>(2);
+  /** The data in fields that are not stored, and whether the constructors would supply it. */
+  private final Map<Object, Boolean> unstored = new IdentityHashMap<>(2);
   private final FieldLayouts layouts;
   private final FactoryObjects made; // null if the object is a constant
   private final NestedConstructors constructors;
@@ -48,12 +51,39 @@ final class ConstructorParts {
     Object sample = owner instanceof Record ? null : constructors.sample(layout, owner);
     boolean isSupplied = sample != null && (own instanceof Given given && given.isFunction() && slot.isStored
         ? isOfConstructor(value, owner, slot.get(sample), sample)
-        : slot.get(sample) != null || !slot.isStored && !slot.isDependency);
-    if (!isSupplied && !slot.isStored) {
+        : slot.get(sample) != null ? !constructors.isStandIn(slot.get(sample))
+        : !slot.isStored && !slot.isDependency && !Modifier.isFinal(slot.field.getModifiers()));
+    if (!slot.isStored && !(own instanceof Given) && !memory.outside.contains(value)) {
+      unstored.merge(value, isSupplied, Boolean::logicalAnd);
+      return !memory.ids.containsKey(value);
+    } else if (!isSupplied && !slot.isStored) {
       throw new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it "
           + "in a constructor without parameters");
     }
     return isSupplied;
+  }
+
+  /** Whether a field that is not stored holds an object that is elsewhere in the state, such as its owner's parent. */
+  boolean refersBack(Slot slot, Object value) {
+    return !slot.isStored && unstored.containsKey(value);
+  }
+
+  /** Only the end of a pass shows which objects are in the state. Returns false if the pass has assumed otherwise. */
+  boolean wasRight() {
+    boolean wasRight = true;
+    for (Map.Entry<Object, Boolean> each : unstored.entrySet()) {
+      Object object = each.getKey();
+      if (progress.get(object) == Progress.WRITTEN) {
+        wasRight &= memory.ids.containsKey(object);
+        memory.ids.computeIfAbsent(object, first -> ++memory.lastId);
+      } else if (memory.ids.remove(object) != null) {
+        wasRight = false;
+      } else if (!each.getValue()) {
+        memory.outside.add(object); // so that the next pass refuses it by its path
+        wasRight = false;
+      }
+    }
+    return wasRight;
   }
 
   /** Whether it is a collection whose comparator or anonymous class only the constructor of its owner can make. */

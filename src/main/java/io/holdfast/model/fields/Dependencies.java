@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import java.io.Closeable;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ final class Dependencies {
       "java.util.concurrent.locks.StampedLock", "java.util.concurrent.locks.Condition",
       "java.util.concurrent.Executor", "java.util.concurrent.ScheduledFuture", "java.lang.Thread",
       "java.lang.ThreadLocal", "java.util.Timer", "java.util.TimerTask", "java.lang.ClassLoader",
-      "java.lang.AutoCloseable", "javax.sql.DataSource", "java.net.http.HttpClient",
+      "javax.sql.DataSource", "java.net.http.HttpClient",
       "java.time.InstantSource", "java.security.SecureRandom", "java.util.concurrent.ThreadLocalRandom",
       "java.time.format.DateTimeFormatter", "java.text.Format", "java.text.Collator",
       "com.fasterxml.jackson.core.ObjectCodec", "com.fasterxml.jackson.databind.ObjectWriter", "com.google.gson.Gson",
@@ -30,7 +31,9 @@ final class Dependencies {
   /** The interfaces of Vert.x that users' classes implement. All others stand for Vert.x and its clients. */
   private static final Set<String> NEUTRAL = Set.of("io.vertx.core.shareddata.Shareable",
       "io.vertx.core.shareddata.ClusterSerializable", "io.vertx.core.Handler", "io.vertx.core.Completable",
-      "io.vertx.core.Verticle", "io.vertx.core.Deployable");
+      "io.vertx.core.Verticle", "io.vertx.core.Deployable", "io.vertx.core.Closeable");
+  /** A user's class that only implements one of these may hold data, unlike the JDK's sockets and connections. */
+  private static final Set<Class<?>> CLOSEABLE = Set.of(AutoCloseable.class, Closeable.class);
 
   private Dependencies() {
   }
@@ -38,7 +41,7 @@ final class Dependencies {
   static boolean include(Class<?> type) {
     List<Class<?>> all = supertypes(type).toList();
     return all.stream().noneMatch(each -> DATA.contains(each.getName()))
-        && (Proxy.isProxyClass(type) || all.stream().anyMatch(Dependencies::isListed));
+        && (Proxy.isProxyClass(type) || CLOSEABLE.contains(type) || all.stream().anyMatch(Dependencies::isListed));
   }
 
   /** Also true for an array, collection or map of dependencies. */
@@ -50,6 +53,7 @@ final class Dependencies {
   private static boolean isListed(Class<?> type) {
     String name = type.getName();
     return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
+        || AutoCloseable.class.isAssignableFrom(type) && FieldLayouts.isOfJdk(type) && !CLOSEABLE.contains(type)
         || type.isInterface() && name.startsWith("io.vertx.") && !NEUTRAL.contains(name);
   }
 

@@ -406,7 +406,8 @@ final class FieldReader {
       Set<String> names = new HashSet<>();
       Value value = storedField(stored, slot, names);
       if (value != null && (slot.isStored || value instanceof DictValue reference
-          && (reference.get(GIVEN) != null || reference.get(STATIC) != null))) {
+          && (reference.get(GIVEN) != null || reference.get(STATIC) != null
+              || home == null && reference.get(SAME) != null))) {
         fields.put(slot, value);
         used.addAll(names);
       }

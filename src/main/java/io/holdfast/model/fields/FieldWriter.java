@@ -53,8 +53,8 @@ final class FieldWriter {
   /** From this depth on, an object is written at the top of the state. A linked list is as deep as it is long. */
   private static final int DEEP = 40;
   static final int DEEPEST = 90;
-  private static final String LEAVE_OUT = "; mark the field transient, or name it in without(), if the factory "
-      + "supplies it";
+  private static final String LEAVE_OUT = "; keep its data in another type. Or mark the field transient, or name it "
+      + "in without(), if the factory supplies it";
 
   /** Who makes the object in a place, when the state is read. */
   private enum Maker {
@@ -119,6 +119,7 @@ final class FieldWriter {
       out.writeEndArray();
     }
     out.writeEndObject();
+    hasNewIds |= !ofConstructors.wasRight();
     if (!hasNewIds) { // forget the objects that have left the state
       memory.ids = ids;
       memory.unknown = unknown;
@@ -215,6 +216,9 @@ final class FieldWriter {
     String given = made == null ? null : made.pathOf(object);
     String constant = layouts.constantName(object);
     if (given != null || constant != null && !hasData(object, layout)) {
+      if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
+        requireOutsideTable();
+      }
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
@@ -507,7 +511,9 @@ final class FieldWriter {
       return;
     }
     out.writeFieldName(slot.key);
-    if (home == null && !isScalar && ofConstructors.suppliesRule(owner, layout, slot, value)) {
+    if (home == null && ofConstructors.refersBack(slot, value)) {
+      reference(SAME, Value.of(idOf(value)));
+    } else if (home == null && !isScalar && ofConstructors.suppliesRule(owner, layout, slot, value)) {
       progress.put(value, Progress.WRITTEN);
       define(value, layouts.of(value.getClass()), slot.type, null, Maker.CONSTRUCTOR);
     } else {

@@ -12,11 +12,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +46,7 @@ final class NestedConstructors {
 
   private final FieldLayouts layouts;
   private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();
+  private final Set<Object> standIns = Collections.newSetFromMap(new IdentityHashMap<>());
 
   NestedConstructors(FieldLayouts layouts) {
     this.layouts = layouts;
@@ -63,6 +68,10 @@ final class NestedConstructors {
    * @return null if each one throws
    */
   Object construct(ObjectLayout layout, Function<Slot, Object> stored) {
+    return construct(layout, stored, standIn -> { });
+  }
+
+  private Object construct(ObjectLayout layout, Function<Slot, Object> stored, Consumer<Object> onStandIn) {
     List<Constructor<?>> all = Stream.of(layout.type.getDeclaredConstructors())
         .filter(each -> !each.isSynthetic() && each.trySetAccessible())
         .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
@@ -73,7 +82,11 @@ final class NestedConstructors {
       Object[] arguments = Stream.of(constructor.getParameters()).map(parameter -> {
         Slot slot = slotFor(parameter, unused);
         Object own = slot == null ? null : stored.apply(slot);
-        return own != null ? own : empty(parameter.getType());
+        if (own == null) {
+          own = empty(parameter.getType());
+          onStandIn.accept(own);
+        }
+        return own;
       }).toArray();
       try {
         return constructor.newInstance(arguments);
@@ -149,7 +162,12 @@ final class NestedConstructors {
   /** An object of the class as a restore would construct it, made once; null if none can be made. */
   Object sample(ObjectLayout layout, Object model) {
     return samples.computeIfAbsent(layout.type,
-        first -> Optional.ofNullable(construct(layout, slot -> slot.get(model)))).orElse(null);
+        first -> Optional.ofNullable(construct(layout, slot -> slot.get(model), standIns::add))).orElse(null);
+  }
+
+  /** Whether the constructor of a sample has got this in place of a real argument. */
+  boolean isStandIn(Object object) {
+    return standIns.contains(object);
   }
 
   boolean isFunction(Object object) {

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 
 /** A class whose fields can be read: the user's own, or a library's. It may extend a collection of the JDK. */
 final class ObjectLayout implements FieldLayout {
+  private static final Set<String> SERIAL_METHODS = Set.of("writeObject", "writeReplace", "readObject");
+
   final Class<?> type;
   /** Those of superclasses first. */
   final List<Slot> slots = new ArrayList<>();
@@ -84,7 +86,7 @@ final class ObjectLayout implements FieldLayout {
     // Such a class marks its real data transient, too, as most collections do.
     boolean writesItself = Externalizable.class.isAssignableFrom(type) || lineage.stream()
         .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-        .anyMatch(method -> method.getName().equals("writeObject") || method.getName().equals("writeReplace"));
+        .anyMatch(method -> SERIAL_METHODS.contains(method.getName()));
     Set<String> names = new HashSet<>();
     fieldsOf(lineage).forEach(field -> slots.add(new Slot(field, names.add(field.getName()) ? field.getName()
         : field.getDeclaringClass().getSimpleName() + "." + field.getName(),

@@ -2,6 +2,7 @@ package io.holdfast.model.fields;
 
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -10,6 +11,8 @@ import java.util.Set;
 
 /** What an instance's state has that its fields do not. The reader begins it, and each write carries it on. */
 final class StateMemory {
+  /** What a field that is not stored holds, though it is not in the state and no constructor would supply it. */
+  final Set<Object> outside = Collections.newSetFromMap(new IdentityHashMap<>(2));
   /** The numbers of the objects that are reachable twice. */
   Map<Object, Long> ids = new IdentityHashMap<>(2);
   /** By their owners: stored fields that this version of the class does not have. They are written back. */

@@ -83,9 +83,11 @@ public final class Recipes {
     synchronized (this) {
       Deployed first = find(recipe.name());
       // A verticle that is deployed again may have its classes from another loader.
-      if (first != null && !first.recipe.type().getName().equals(recipe.type().getName())) {
+      if (first != null && !(first.recipe.type().getName().equals(recipe.type().getName())
+          && first.recipe.kind().equals(recipe.kind()))) {
         return Future.failedFuture(new WrongType("'" + recipe.name() + "' is already deployed here as a "
-            + first.recipe.type().getName() + "; undeploy that first, or use another name"));
+            + first.recipe.type().getName() + ", with SharedVerticle." + first.recipe.kind() + "; undeploy that first, "
+            + "or use another name"));
       } else if (first == null && byName.size() >= MOST) {
         return Future.failedFuture(new TooLarge("'" + recipe.name() + "' was not deployed: a node has at most " + MOST
             + " singletons and durable objects. For one object per key, write an actor (docs/actors.md)"));

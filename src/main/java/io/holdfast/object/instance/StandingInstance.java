@@ -328,7 +328,7 @@ public final class StandingInstance extends DescribedInstance {
     } else if (!call.operation().equals(CommonNames.DESCRIBE) || CommonNames.mayMeanMethod(call.data())
         && call.arguments().overload() != null) {
       String why = failed != null || failures > 0 ? failure.getMessage() : "it is not deployed at " + node()
-          + "; deploy its SharedVerticle on every node, or remove its data with 'holdfast drop'";
+          + "; deploy its SharedVerticle on every node, or remove its data with 'holdfast call NAME drop'";
       host().stateIsUnfit(why);
       throw new Unavailable("'" + objectName() + "' cannot be used now: " + why);
     }
