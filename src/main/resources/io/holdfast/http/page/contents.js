@@ -7,8 +7,9 @@ import { html } from './preact.js';
 
 const LONGEST_LABEL = 200;
 const LONGEST_VALUE = 4000;
-const NOTHING_TO_READ = 'Nothing can be shown without a call that might change this object. The dashboard shows a '
-  + 'StateForm, and methods marked @Operation(reads = true), if you may read them.';
+const NOTHING_TO_READ = 'Nothing can be shown without a call that might change this object. The dashboard shows the '
+  + 'fields of a durable object or a StateForm if you have the permission facts. It also shows the methods that you '
+  + 'may call and that are marked with reading() or @Operation(reads = true).';
 
 /** @param {{object: object, may: Set<string>, about: ?object, time: number}} _ `about` is the host's description */
 function Rows({ object, may, about, time }) {

@@ -76,7 +76,7 @@ function containerReader({ name, type }, length) {
 const ROWS_OF_JDK = new Map([['to_array', numbered], ['entry_set', keyed]]);
 
 /**
- * Reads the fields of an object's StateForm, and the results of its read-only operations without parameters.
+ * Reads the stored fields of an object, and the results of its read-only operations without parameters.
  * A collection has no operation for a range, so it is read whole, and cut into pages here.
  *
  * @param {{name: string, operations: object[]}} object
