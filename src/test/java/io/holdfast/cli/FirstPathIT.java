@@ -56,14 +56,14 @@ class FirstPathIT {
 
   @Test
   @StartsCluster
-  void theClassOfTheReadmeIsCalledFromAnotherNodeAndFromPython() throws Exception {
+  void theClassOfTheReadmeIsCalledFromAnotherNodeAndFromPythonAndSurvivesAKill() throws Exception {
     Path example = Path.of("examples/two-nodes");
     Files.createDirectories(checkout.resolve(example));
     for (Path file : Directories.walk(example).filter(each -> each.toString().matches(".*\\.(java|py)")).toList()) {
-      Files.writeString(checkout.resolve(file), atFreePorts(Files.readString(file).replace("\"inMemory\", true", """
-          "inMemory", true, "bridge", "127.0.0.1:7870", "python", "off", "http", JsonObject.of("address", "off")""")));
+      Files.writeString(checkout.resolve(file), atFreePorts(Files.readString(file).replace("\"expect\": 1}", """
+          "expect": 1}, "bridge": "127.0.0.1:7870", "python": "off", "http": {"address": "off"}""")));
     }
-    assertThat(follow(checkout, twoNodesOfTheReadme())).isEqualTo(3);
+    assertThat(follow(checkout, twoNodesOfTheReadme())).isEqualTo(4);
   }
 
   @Test
@@ -107,7 +107,10 @@ class FirstPathIT {
         String[] parts = line.split(" {2,}# ");
         shell.type("{ " + parts[0] + "\n} </dev/null || echo failed");
         if (parts.length > 1) {
-          assertThat(shell.awaitLine("", START_S)).as(line).isEqualTo(parts[1]);
+          String[] shown = parts[1].split(" \\((?=\\d times\\)$)");
+          for (int left = shown.length > 1 ? Integer.parseInt(shown[1].split(" ")[0]) : 1; left > 0; left--) {
+            assertThat(shell.awaitLine("", START_S)).as(line).isEqualTo(shown[0]);
+          }
           compared++;
         }
       }
