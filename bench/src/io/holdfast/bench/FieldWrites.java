@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.bench.peers.Ratios;
-import io.holdfast.model.fields.InstanceFields;
+import io.holdfast.model.fields.DurableFields;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ public final class FieldWrites {
 
   /** The entries come after the factory, as those of calls do. */
   private static Callable<?> storing(Book book, int entries) {
-    InstanceFields fields = new InstanceFields(book, Set.of());
+    DurableFields fields = new DurableFields(book, Set.of());
     for (int i = 0; i < entries; i++) {
       book.add("key-" + (10 * ENTRIES + i), ENTRIES + i % ENTRIES); // so that all entries have the same size
     }

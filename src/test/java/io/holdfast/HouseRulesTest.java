@@ -137,6 +137,7 @@ class HouseRulesTest {
   @Test
   void theArchitectureAndTheRulesOfPackagesNameOnlyClassesThatExist() throws IOException {
     Set<String> declared = new HashSet<>(Set.of("ContextInternal", "VertxInternal", // of libraries
+        "ReflectionFactory",
         "ApiStatus", "LinkedHashMap"));
     for (Path file : sources()) {
       declared.addAll(matches("(?:class|interface|enum|record) ([A-Z]\\w*)", Files.readString(file)));

@@ -1,5 +1,5 @@
 /**
- * Stores the fields of a user's instance as JSON, and gives them to a new instance. Start at {@code InstanceFields}.
+ * Stores the fields of a user's instance as JSON, and gives them to a new instance. Start at {@code DurableFields}.
  * {@code docs/journal-format.md} describes the JSON.
  *
  * <p>The conversions of {@code model.binding} make values that other languages can use, and may lose what a value

@@ -4,7 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.model.fields.InstanceFields;
+import io.holdfast.model.fields.DurableFields;
 import io.holdfast.model.fields.UnfitField;
 import io.holdfast.value.DictValue;
 import java.util.Set;
@@ -12,14 +12,14 @@ import java.util.Set;
 /** The state of an instance is its fields. */
 final class FieldState extends InstanceState {
   private final String type;
-  private final InstanceFields fields;
+  private final DurableFields fields;
   private Set<String> unknown = Set.of();
 
   /** @throws HoldfastException if no state of the instance could be stored */
   FieldState(Object instance, Set<String> without) {
     type = instance.getClass().getName();
     try {
-      fields = new InstanceFields(instance, without);
+      fields = new DurableFields(instance, without);
     } catch (RuntimeException | LinkageError e) {
       throw cannotBeStored(e);
     }
@@ -27,7 +27,7 @@ final class FieldState extends InstanceState {
 
   @Override
   long version() {
-    return InstanceFields.VERSION;
+    return DurableFields.VERSION;
   }
 
   @Override
@@ -39,7 +39,7 @@ final class FieldState extends InstanceState {
   @Override
   DictValue take(long version, DictValue stored) {
     String cannot = type + " cannot take the stored state: ";
-    if (version != InstanceFields.VERSION) {
+    if (version != DurableFields.VERSION) {
       throw new Unavailable(cannot + "a StateForm has written it; implement StateForm again. Nothing is lost");
     }
     try {

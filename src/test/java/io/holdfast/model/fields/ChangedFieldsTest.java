@@ -1,7 +1,7 @@
 package io.holdfast.model.fields;
 
-import static io.holdfast.model.fields.InstanceFieldsTest.restored;
-import static io.holdfast.model.fields.InstanceFieldsTest.stored;
+import static io.holdfast.model.fields.DurableFieldsTest.restored;
+import static io.holdfast.model.fields.DurableFieldsTest.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,7 +75,7 @@ class ChangedFieldsTest {
 
   private static <T> DictValue next(Supplier<T> factory, DictValue state, Consumer<T> calls) {
     T instance = factory.get();
-    InstanceFields fields = new InstanceFields(instance, Set.of());
+    DurableFields fields = new DurableFields(instance, Set.of());
     fields.restore(state);
     calls.accept(instance);
     return fields.changed();
@@ -109,7 +109,7 @@ class ChangedFieldsTest {
       later.items.get(1).tags.add("blue");
       later.notes.set(0, new New.Note("hi", Optional.of("ann"), 5));
     });
-    assertThat(new InstanceFields(new Old(), Set.of()).restore(ofNew))
+    assertThat(new DurableFields(new Old(), Set.of()).restore(ofNew))
         .containsExactly("Item.length", "Item.tags", "Note.author", "Note.stars", "Old.tagsByName", "Old.team");
     New again = restored(New::new, next(Old::new, ofNew, old -> {
       old.pay += 1;

@@ -1,7 +1,7 @@
 package io.holdfast.model.fields;
 
-import static io.holdfast.model.fields.InstanceFieldsTest.restored;
-import static io.holdfast.model.fields.InstanceFieldsTest.stored;
+import static io.holdfast.model.fields.DurableFieldsTest.restored;
+import static io.holdfast.model.fields.DurableFieldsTest.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +9,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.TreeMultimap;
-import io.holdfast.model.fields.InstanceFieldsTest.Box;
+import io.holdfast.model.fields.DurableFieldsTest.Box;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import java.io.ObjectInputStream;
@@ -59,7 +59,7 @@ class TransientFieldsTest {
   @Test
   void aTransientFieldRefersToAnObjectOnlyWhileThatIsInTheState() {
     Box box = new Box();
-    InstanceFields fields = new InstanceFields(box, Set.of());
+    DurableFields fields = new DurableFields(box, Set.of());
     Line line = new Line();
     line.order = new Order();
     line.order.lines.add(line);

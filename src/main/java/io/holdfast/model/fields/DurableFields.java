@@ -17,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** The fields of one instance as its state. One thread uses it at a time. */
 @ApiStatus.Internal
-public final class InstanceFields {
+public final class DurableFields {
   /** The version of such a state. Those of a {@code StateForm} begin at 1. */
   public static final long VERSION = 0;
   /** A state is inside its fact, and a watcher gets that inside an answer. */
@@ -37,7 +37,7 @@ public final class InstanceFields {
    * @param without the fields to leave out: {@code name} of the instance's class, or {@code Class.name} of any
    * @throws UnfitField if no state of this instance could be stored
    */
-  public InstanceFields(Object instance, Set<String> without) {
+  public DurableFields(Object instance, Set<String> without) {
     layouts = new FieldLayouts(instance.getClass(), without);
     constructors = new NestedConstructors(layouts);
     made = new FactoryObjects(instance, layouts);

@@ -74,26 +74,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A copy of an instance's fields is exact, or it is refused by the path of a field. */
-class InstanceFieldsTest {
+class DurableFieldsTest {
   private static final Comparator<String> BY_LENGTH = Comparator.comparing(String::length);
 
   static <T> DictValue stored(Supplier<T> factory, Consumer<T> calls) {
     T instance = factory.get();
-    InstanceFields fields = new InstanceFields(instance, Set.of());
+    DurableFields fields = new DurableFields(instance, Set.of());
     calls.accept(instance);
     return fields.changed();
   }
 
   static <T> T restored(Supplier<T> factory, DictValue state) {
     T instance = factory.get();
-    new InstanceFields(instance, Set.of()).restore(state);
+    new DurableFields(instance, Set.of()).restore(state);
     return instance;
   }
 
   /** Through two generations, because a restored instance must be storable again. */
   private static <T> T copy(Supplier<T> factory, Consumer<T> calls) {
     T second = factory.get();
-    InstanceFields fields = new InstanceFields(second, Set.of());
+    DurableFields fields = new DurableFields(second, Set.of());
     DictValue first = stored(factory, calls);
     assertThat(fields.restore(first)).isEmpty();
     DictValue next = fields.changed();
@@ -149,7 +149,7 @@ class InstanceFieldsTest {
   void aValueComesBackIfTheFactoryHasMadeIt(Object value) {
     Box box = new Box();
     box.any = value;
-    DictValue state = new InstanceFields(box, Set.of()).changed();
+    DictValue state = new DurableFields(box, Set.of()).changed();
     Supplier<Box> factory = () -> copy(Box::new, each -> each.any = value);
     assertThat(restored(factory, state).any).isEqualTo(value).hasSameClassAs(value);
   }
@@ -177,7 +177,7 @@ class InstanceFieldsTest {
   @Test
   void ordinaryFieldsAreStoredAsPlainJsonAndDependenciesAreNot() {
     Staff staff = new Staff();
-    InstanceFields fields = new InstanceFields(staff, Set.of("dice", "Staff.view", "state"));
+    DurableFields fields = new DurableFields(staff, Set.of("dice", "Staff.view", "state"));
     staff.byLength.put("ann", 1);
     assertThat(ValueJson.toText(fields.changed())).isEqualTo("{\"name\":\"bob\",\"salary\":1,\"Staff.salary\":2,"
         + "\"raises\":0,\"byLength\":{\"ann\":1},\"notes\":[]}");
@@ -241,7 +241,7 @@ class InstanceFieldsTest {
         .containsExactly("z", "aa");
     assertThat(copy(AtomicLong::new, number -> number.set(4)).get()).isEqualTo(4);
     assertThat(copy(() -> new ArrayList<>(List.of(1, 2)), list -> list.remove(0))).containsExactly(2);
-    assertThatThrownBy(() -> new InstanceFields(new SplittableRandom(1), Set.of()))
+    assertThatThrownBy(() -> new DurableFields(new SplittableRandom(1), Set.of()))
         .hasMessageContaining("SplittableRandom, whose fields are closed");
   }
 
@@ -360,7 +360,7 @@ class InstanceFieldsTest {
     };
     assertThat(((Limits) copy(factory, box -> box.any = new Limits(3)).any).most).isEqualTo(3);
     replaced.any = new Limits(1);
-    assertThat(((Limits) restored(factory, new InstanceFields(replaced, Set.of()).changed()).any).most).isEqualTo(1);
+    assertThat(((Limits) restored(factory, new DurableFields(replaced, Set.of()).changed()).any).most).isEqualTo(1);
     assertThat(shared.most).isEqualTo(2);
   }
 
