@@ -13,6 +13,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.TestCall;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.overview.Overview.Thresholds;
@@ -56,7 +57,7 @@ class PythonEntranceTest {
   @BeforeEach
   void start() throws Exception {
     vertx = Vertx.vertx();
-    Platform real = Platform.of(vertx, null);
+    Platform real = Platform.of(vertx, new MemoryJournal());
     host = await(Host.start(vertx, new HostOptions().setStuck(new Thresholds(1, 60_000)), starting -> { },
         new Platform(real.clock(), real.random(), () -> usedHeap, real.network())));
     open(options().setGraceMs(GRACE_MS));

@@ -153,7 +153,7 @@ class StandingScriptsTest {
         cluster.world.await("an undeployment", active.ask(host -> host.vertx().undeploy(ids.get(active.machine))));
       }
       assertThat(cluster.world.failureOf(raising(cluster))).isInstanceOf(Unavailable.class)
-          .hasMessageContaining("it is not deployed at machine-").hasMessageContaining("holdfast drop");
+          .hasMessageContaining("it is not deployed at machine-").hasMessageContaining("holdfast call NAME drop");
       cluster.world.await("a drop", cluster.withoutVote().call(Caller.anonymous(), BOB, "drop"));
       deployOnVoters(cluster, this::employee);
       assertThat(raise(cluster)).isEqualTo(Value.of(1001));

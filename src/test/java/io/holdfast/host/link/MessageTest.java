@@ -114,6 +114,7 @@ class MessageTest {
         session.settle(id, operation, calls[])
         session.settle-here(id, operation, calls[])
         session.settle-in(id, operation, calls[])
+        standing.state(name, version, state)
         tasks.pace(all[(step, key, amount, ageMs, throttledMs, rate(limit, perMs))]) [(slots, waitMs, refusedForMs)]
         tasks.throttled(group)
         """.replace("CLIENT", "(name, language, address, oneTask)")
