@@ -222,8 +222,11 @@ class ComebackScriptsTest {
       // Only the first copy has to come before the other host counts as lost: one may take 10 s to catch up.
       cluster.world.until("a copy", SimulatedCluster.REPLACE_AFTER_MS,
           () -> cluster.consensus.voters.contains(empty.log.id()));
+      // A later entry may be on its way to any follower, so only these must be there.
+      int[] missed = IntStream.range(0, partitions).map(one -> cluster.consensus(one).entries.size()).toArray();
       cluster.world.await("the start", empty.ready());
-      IntStream.range(0, partitions).forEach(one -> assertThat(empty.log.ofPartition(one).isCurrent()).isTrue());
+      IntStream.range(0, partitions).forEach(one ->
+          assertThat(empty.log.ofPartition(one).votesWith(missed[one])).as("partition %d", one).isTrue());
       IntStream.range(0, partitions).forEach(one -> assertThat(cluster.consensus(one).voters).hasSize(3)
           .noneMatch(voter -> VoterIds.hostOf(voter).equals(lost.log.id())));
       cluster.world.run(4_000);

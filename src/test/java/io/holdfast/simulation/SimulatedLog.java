@@ -329,6 +329,11 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
     return applied == consensus.entries.size() && consensus.voters.contains(id);
   }
 
+  /** Whether it votes, and has replayed at least so many entries. */
+  boolean votesWith(int entries) {
+    return applied >= entries && consensus.voters.contains(id);
+  }
+
   @Override
   public int percentRead() {
     return consensus.follows(this) && applied < consensus.entries.size()
