@@ -46,9 +46,13 @@ public interface ObjectEnvironment {
     return null;
   }
 
-  /** Changes the {@link #codeContext}. On the object's context. @param code null for the object's own */
+  /**
+   * Changes the {@link #codeContext}. On the object's context.
+   *
+   * @param code null for the object's own
+   */
   default void runCodeOn(ContextInternal code) {
-    throw new UnsupportedOperationException("this host runs no deployments");
+    throw new UnsupportedOperationException("a test kit runs no deployments; deploy the object on a host");
   }
 
   /** Runs blocking code of a user's class off the event loop. */

@@ -191,6 +191,8 @@ class DurableObjectTest {
     deploy(BOB);
     assertThat(failureOf(vertx.deployVerticle(SharedVerticle.singleton("bob", Tally.class, Tally::new))))
         .isInstanceOf(WrongType.class);
+    assertThat(failureOf(vertx.deployVerticle(SharedVerticle.singleton("bob", Employee.class, Employee::new))))
+        .isInstanceOf(WrongType.class).hasMessageContaining("with SharedVerticle.durable");
     restart(new HostOptions().setCallsOnly(true));
     assertThat(failureOf(vertx.deployVerticle(BOB))).isInstanceOf(BadArguments.class)
         .hasMessageContaining("can never run on this node");

@@ -338,7 +338,11 @@ public final class LogFiles {
     repairTornTail(-1);
   }
 
-  /** Judges by the names of the segments. @throws BadJournal if one is missing before the last */
+  /**
+   * Judges by the names of the segments.
+   *
+   * @throws BadJournal if one is missing before the last
+   */
   public void requireNoGap() throws IOException {
     long next = firstNeeded();
     for (SegmentFile segment : neededSegments()) {

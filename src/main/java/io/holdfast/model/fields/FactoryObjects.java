@@ -43,7 +43,11 @@ final class FactoryObjects {
     }
   }
 
-  /** An object to look at. @param parent null unless only fields lead to it from the root */
+  /**
+   * An object to look at.
+   *
+   * @param parent null unless only fields lead to it from the root
+   */
   private record Visit(Object object, String path, Home parent, String name, int depth) {
   }
 

@@ -13,7 +13,11 @@ sealed interface FieldLayout permits FieldLayout.Scalar, FieldLayout.Holding, Fi
   /** The name of the class in a state. */
   String name();
 
-  /** An immutable value without an identity. @param type the public class or interface that it is read as */
+  /**
+   * An immutable value without an identity.
+   *
+   * @param type the public class or interface that it is read as
+   */
   record Scalar(Class<?> type, Function<Object, Value> write, Function<Value, Object> read) implements FieldLayout {
     @Override
     public String name() {
@@ -50,7 +54,11 @@ sealed interface FieldLayout permits FieldLayout.Scalar, FieldLayout.Holding, Fi
     }
   }
 
-  /** What only a factory or a constructor can make. @param isFunction false for one of the {@link Dependencies} */
+  /**
+   * What only a factory or a constructor can make.
+   *
+   * @param isFunction false for one of the {@link Dependencies}
+   */
   record Given(String name, boolean isFunction) implements FieldLayout {
   }
 

@@ -129,7 +129,11 @@ final class FieldReader {
     return !(stored instanceof DictValue dict) || dict.get(MADE) != null || dict.get(CLASS) == null;
   }
 
-  /** What is stored for a field, under its name or a former one; null for nothing. @param used gets those names */
+  /**
+   * What is stored for a field, under its name or a former one; null for nothing.
+   *
+   * @param used gets those names
+   */
   private static Value storedField(DictValue owner, Slot slot, Set<String> used) {
     Value found = null;
     List<String> names = new ArrayList<>(List.of(slot.name));

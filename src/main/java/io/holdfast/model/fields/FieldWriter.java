@@ -252,7 +252,11 @@ final class FieldWriter {
     return out.getOutputContext().getNestingDepth();
   }
 
-  /** Writes the object itself. @param home as in {@link #write}; it is another object's unless the factory makes it */
+  /**
+   * Writes the object itself.
+   *
+   * @param home as in {@link #write}; it is another object's unless the factory makes it
+   */
   private void define(Object object, FieldLayout layout, JavaType declared, Home home, Maker maker)
       throws IOException {
     requireStorable(layout, maker);

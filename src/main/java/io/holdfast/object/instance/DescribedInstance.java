@@ -71,7 +71,11 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     first = null;
   }
 
-  /** Gives the instance the kept state, unless it has it. @return why it cannot take it; null if it has it now */
+  /**
+   * Gives the instance the kept state, unless it has it.
+   *
+   * @return why it cannot take it; null if it has it now
+   */
   private Unavailable takeOver() {
     if (!lacksState) {
       return null;
