@@ -1,6 +1,7 @@
 package io.holdfast.access;
 
 import io.holdfast.model.Names;
+import io.holdfast.model.reference.PassedRights;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,14 +22,14 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record Permission(List<NamePattern> objects, List<String> types, List<String> operations) {
   /** Stands for every operation. */
-  public static final String ALL = "*";
+  public static final String ALL = PassedRights.EVERY;
   /** Stands for every operation that changes nothing. */
   public static final String READS = "reads";
   /**
    * Stands for the operations of an object's own class. No method can have this name, so older files keep their
    * meaning. Hosts before version 0.6 take it for the name of an operation, and therefore allow nothing by it.
    */
-  public static final String OWN = "own-operations";
+  public static final String OWN = PassedRights.OWN;
   /** What version 0.1 called some operations. Files of users that were written for it still allow them. */
   private static final Map<String, String> FORMER_NAMES = Map.of("await", "wait", "signal", "notify", "signal_all",
       "notify_all");

@@ -52,6 +52,18 @@ public final class Principal {
     return user == null || user.entry().allowing(object, type, operation, reads).isPresent();
   }
 
+  /** Whether any permission covers this name. */
+  public boolean mayUse(String object) {
+    return user == null || user.entry().permissions().stream().anyMatch(each -> each.covers(object));
+  }
+
+  /** The operations that the user may call on an object of this name, whatever its type, as permissions spell them. */
+  public Set<String> operationsOn(String object) {
+    return user == null ? Set.of(Permission.ALL) : user.entry().permissions().stream()
+        .filter(each -> each.types().isEmpty() && each.covers(object)).flatMap(each -> each.operations().stream())
+        .collect(Collectors.toSet());
+  }
+
   /** See {@link UserEntry#mayPutBack}. */
   public boolean mayPutBack(String object, String operation) {
     return user == null || user.entry().mayPutBack(object, operation);

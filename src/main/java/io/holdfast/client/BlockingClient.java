@@ -1,7 +1,11 @@
 package io.holdfast.client;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -23,23 +27,73 @@ public final class BlockingClient {
     return objects;
   }
 
+  /** The handler of a blocking proxy. As a reference, it is the same as the proxy with Futures that it wraps. */
+  public interface Wrapper extends ReferenceHandler {
+    Operations operations();
+
+    @Override
+    default RefValue knownReference() {
+      return operations().handler.knownReference();
+    }
+
+    @Override
+    default Future<RefValue> presentReference() {
+      return operations().handler.presentReference();
+    }
+
+    @Override
+    default JavaType storedType() {
+      return operations().handler.storedType();
+    }
+  }
+
   /** Sends the calls of a blocking proxy. */
-  public interface Operations {
+  public static final class Operations {
+    private final ObjectProxy handler;
+
+    private Operations(ObjectProxy handler) {
+      this.handler = handler;
+    }
+
+    ObjectProxy handler() {
+      return handler;
+    }
+
     /**
      * Calls an operation.
      *
      * @param proxy the result of a fluent method
      * @param cancel if it is not null, the call has no deadline, and is cancelled when this completes
      */
-    Future<?> call(Object proxy, OperationModel operation, Object[] arguments, Future<?> cancel);
+    public Future<?> call(Object proxy, OperationModel operation, Object[] arguments, Future<?> cancel) {
+      return (cancel == null ? handler
+          : handler.with(handler.terms().withTimeout(Long.MAX_VALUE).withCancel(CancelSignal.of(cancel))))
+          .call(proxy, operation, arguments)
+          .map(result -> operation.isFluent() ? handler.orProxy(result, proxy, operation) : result);
+    }
+
+    public boolean meansSameAs(Object proxy) {
+      return handler.meansSameAs(proxy);
+    }
+
+    public int hashOfName() {
+      return handler.hashOfName();
+    }
   }
 
   /** The operations of the object that has this name. */
   public Operations operationsOf(TypeModel model, String name) {
-    ObjectProxy handler = ObjectProxy.behind(objects.proxy(model, objects.named(name)));
-    return (proxy, operation, arguments, cancel) -> (cancel == null ? handler
-        : handler.with(handler.terms().withTimeout(Long.MAX_VALUE).withCancel(CancelSignal.of(cancel))))
-        .call(operation, arguments).map(result -> operation.isFluent() ? handler.orProxy(result, proxy) : result);
+    return new Operations(objects.handler(model, objects.named(name)));
+  }
+
+  /** The operations of an object whose reference has come in a value. */
+  public Operations operationsOf(TypeModel model, RefValue object, JavaType type) {
+    return new Operations(objects.handler(model, Reference.received(object, type)));
+  }
+
+  /** Makes proxies for the references in results. */
+  public ReferenceScope received() {
+    return objects.received();
   }
 
   /** Returns a proxy for the same object that is a holder of its own. */

@@ -35,6 +35,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -228,6 +230,13 @@ public final class BridgePath implements CallPath {
     lastHeardMs = nowMs();
     lastPingMs = lastHeardMs;
     lastTickMs = lastHeardMs;
+  }
+
+  @Override
+  public Object hosts() {
+    BridgeAddress all = address;
+    return Stream.concat(Stream.of(new BridgeAddress.Other(all.host(), all.port())), all.others().stream())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -32,6 +32,8 @@ import java.util.Locale;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -48,6 +50,7 @@ final class CallMaker {
   private final LostHolds lostHolds;
   private final GivenUpCalls givenUp = new GivenUpCalls();
   private final LateResults lateResults = new LateResults();
+  private final ListenerFeeds listeners = new ListenerFeeds(this);
   private final boolean withdraws = WaitRules.withdraws();
 
   CallMaker(Vertx vertx, CallPath path) {
@@ -73,11 +76,56 @@ final class CallMaker {
    */
   Future<Object> call(Reference reference, String type, String operation, Arguments arguments, Caller holder,
       CallTerms terms, Wait wait, boolean persists, Function<Value, ?> converter) {
+    return call(reference, type, operation, arguments, null, holder, terms, wait, persists, converter);
+  }
+
+  /** @param passed the references among the arguments; null for none */
+  Future<Object> call(Reference reference, String type, String operation, Arguments arguments, PassedReferences passed,
+      Caller holder, CallTerms terms, Wait wait, boolean persists, Function<Value, ?> converter) {
     Promise<Object> promise = promise(terms);
     long deadline = deadline(terms, wait);
     TraceContext trace = trace(type, operation, promise);
-    CallRequest request = new CallRequest(reference, reference.begin(), operation, arguments, !wait.isNone(), persists,
-        holder, terms, deadline, converter, Origin.current(), trace, promise);
+    Origin origin = Origin.current();
+    inOrder(reference.held(), arguments, passed, deadline, promise, complete -> begin(new CallRequest(reference,
+        reference.begin(), operation, complete, !wait.isNone(), persists, holder, terms, deadline, converter, origin,
+        trace, promise)));
+    return promise.future();
+  }
+
+  /** Sends a call when its references are ready, and the calls before it are sent. */
+  void inOrder(HeldCalls earlier, Arguments arguments, PassedReferences passed, long deadline, Promise<?> answer,
+      Consumer<Arguments> send) {
+    boolean passes = passed != null && !passed.isEmpty();
+    if (!passes && earlier.isEmpty()) {
+      send.accept(arguments);
+      return;
+    }
+    Future<?> ready = passes ? passed.ready() : Future.succeededFuture();
+    AtomicBoolean isHeld = new AtomicBoolean(true);
+    Clock.Timer late = deadline == Call.NO_DEADLINE || !path.opened().isComplete()
+        || ready.isComplete() && earlier.isEmpty() ? null : timerOfClient(deadline - nowMs(), () -> {
+          if (isHeld.getAndSet(false)) {
+            answer.tryFail(new Timeout("the deadline of the call passed before it was sent: the host has not answered "
+                + "about a proxy or listener that it or an earlier call passes"));
+          }
+        });
+    earlier.add(ready, () -> {
+      if (late != null) {
+        late.stop();
+      }
+      if (ready.failed()) {
+        answer.tryFail(HoldfastException.ofCallNotMade(ready.cause()));
+      } else if (isHeld.getAndSet(false)) {
+        send.accept(passes ? passed.in(arguments) : arguments);
+      }
+    });
+    if (passes) {
+      answer.future().onComplete(done -> passed.settle());
+    }
+  }
+
+  private void begin(CallRequest request) {
+    Reference reference = request.at();
     CallTarget target = reference.target();
     if (target != null) {
       send(target, request);
@@ -88,7 +136,27 @@ final class CallMaker {
         request.callEnded();
       }
     }
-    return promise.future();
+  }
+
+  /** Makes a call without a request id, which may wait at its object. Completes on any thread. */
+  Future<Object> poll(String object, String operation, Arguments arguments, long timeoutMs) {
+    Promise<Object> answer = Promise.promise();
+    path.opened().onComplete(open -> send(newCall(CallTarget.of(object), operation, arguments,
+        path.deadlineToSend(nowMs() + timeoutMs), answer)));
+    return answer.future();
+  }
+
+  ListenerFeeds listeners() {
+    return listeners;
+  }
+
+  /** Equal for two clients whose names surely mean the same objects. */
+  Object namespace() {
+    return path.isLocal() ? vertx : path.hosts();
+  }
+
+  boolean isLocal() {
+    return path.isLocal();
   }
 
   /** Null unless the calling code runs in a trace. @param type null if it is not known */
@@ -262,6 +330,7 @@ final class CallMaker {
 
   /** Ends the session. */
   Future<Void> close() {
+    listeners.close();
     return givenUp.settleBefore(path::close, promise());
   }
 
@@ -329,9 +398,14 @@ final class CallMaker {
 
   /** A call that is not numbered: when it is lost with its connection its maker makes another. */
   ClientCall newCall(CallTarget target, String operation, Arguments arguments, Promise<Object> promise) {
+    return newCall(target, operation, arguments, Call.NO_DEADLINE, promise);
+  }
+
+  private ClientCall newCall(CallTarget target, String operation, Arguments arguments, long deadline,
+      Promise<Object> promise) {
     Caller caller = new Caller(path.session(), "", Call.NOT_REPEATED, 0);
-    return new ClientCall(new CallData(target, operation, arguments, caller, Call.NO_DEADLINE, null, null), this,
-        CallRequest.plain(operation, arguments, false, caller, Call.NO_DEADLINE, null, null, promise), true);
+    return new ClientCall(new CallData(target, operation, arguments, caller, deadline, null, null), this,
+        CallRequest.plain(operation, arguments, false, caller, deadline, null, null, promise), true);
   }
 
   void send(Call call) {

@@ -39,6 +39,11 @@ public interface CallPath {
     return false;
   }
 
+  /** Equal for two paths to the same addresses. */
+  default Object hosts() {
+    return this;
+  }
+
   /** Completes when the path has its first session, or will never have one. Numbered calls must wait for that. */
   default Future<?> opened() {
     return Future.succeededFuture();

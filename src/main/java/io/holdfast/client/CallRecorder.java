@@ -50,7 +50,8 @@ class CallRecorder implements InvocationHandler {
   private Future<Object> note(OperationModel operation, Object[] arguments) {
     calls.requireOpen();
     try {
-      return calls.add(operation, stored, call(operation, stored.arguments(operation, arguments)));
+      return calls.add(operation, stored,
+          call(operation, calls.passed.apply(() -> stored.arguments(operation, arguments))));
     } catch (IllegalArgumentException e) {
       return calls.refuse(operation, new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }

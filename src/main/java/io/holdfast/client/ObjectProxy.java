@@ -1,26 +1,39 @@
 package io.holdfast.client;
 
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.plain.ResultShape;
+import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.types.LockOperations;
 import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The handler of a typed proxy. Each is a lock holder of its own. */
-final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
+final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
+  private static final Logger log = LoggerFactory.getLogger(ObjectProxy.class);
+
   private final CallMaker calls;
+  private final ReceivedReferences received;
   private final TypeModel model;
   private final Reference reference;
   private final Caller holder;
@@ -32,8 +45,9 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
    * @param holder whom locks belong to: a caller without a number
    * @param hold what that holder has; null for objects that nobody holds
    */
-  ObjectProxy(CallMaker calls, TypeModel model, Reference reference, Caller holder, HoldWatch hold,
-      CallTerms terms) {
+  ObjectProxy(CallMaker calls, ReceivedReferences received, TypeModel model, Reference reference, Caller holder,
+      HoldWatch hold, CallTerms terms) {
+    this.received = received;
     this.calls = calls;
     this.model = model;
     this.reference = reference;
@@ -52,23 +66,22 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
   }
 
   Object newProxy() {
-    Class<?> type = model.declaration();
-    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this);
+    return proxyOf(model.declaration());
   }
 
   ObjectProxy with(CallTerms other) {
-    return new ObjectProxy(calls, model, reference, holder, hold, other);
+    return new ObjectProxy(calls, received, model, reference, holder, hold, other);
   }
 
   ObjectProxy pinned() {
-    return new ObjectProxy(calls, model, reference.pinned(), holder, hold, terms);
+    return new ObjectProxy(calls, received, model, reference.pinned(), holder, hold, terms);
   }
 
   /** Sends the recorded calls as one, with the proxy's holder, deadline and guard. */
   Future<List<Object>> batch(RecordedCalls batch) {
     Arguments recorded = Arguments.positional(batch.close());
-    Supplier<Future<List<Object>>> call = () -> calls.call(reference, model.name(), "batch", recorded, holder, terms,
-        Wait.none(), false, batch::convert).map(batch::complete);
+    Supplier<Future<List<Object>>> call = () -> calls.call(reference, model.name(), "batch", recorded, batch.passed,
+        holder, terms, Wait.none(), false, batch::convert).map(batch::complete);
     return hold == null ? call.get() : hold.call(call);
   }
 
@@ -110,8 +123,14 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     OperationModel operation = model.operation(method);
     if (operation != null) {
-      Future<?> answer = call(operation, arguments);
-      return operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy)) : CallFutures.of(answer);
+      Future<?> answer = call(proxy, operation, arguments);
+      if (method.getReturnType() == void.class) {
+        answer.onFailure(failure -> log.warn("{}.{} has failed, and nobody waits for its answer: {}", model.name(),
+            operation.name(), failure.toString()));
+        return null;
+      }
+      return operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy, operation))
+          : CallFutures.of(answer);
     }
     if (method.isDefault()) {
       if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")
@@ -122,18 +141,80 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
     }
     return switch (method.getName()) {
-      case "equals" -> proxy == arguments[0];
-      case "hashCode" -> System.identityHashCode(proxy);
+      case "equals" -> proxy == arguments[0] || meansSameAs(arguments[0]);
+      case "hashCode" -> isValue() ? hashOfName() : System.identityHashCode(proxy);
       default -> model.name() + " " + (reference.found().succeeded()
           ? "'" + reference.found().result().name() + "'" : "(being found)");
     };
   }
 
-  /** A fluent method answers with a reference to its object, for which the caller expects its proxy. */
-  Object orProxy(Object result, Object proxy) {
+  // ---------------------------------------------------------------- as a reference
+
+  /** Whether it equals other proxies of its object. One that can hold a lock is a holder of its own. */
+  private boolean isValue() {
+    return hold == null && (!TypeModel.isBuiltIn(model.declaration()) || reference.receivedAs() != null);
+  }
+
+  boolean meansSameAs(Object proxy) {
+    ReferenceHandler handler = ReferenceHandler.behind(proxy);
+    if (!((handler instanceof BlockingClient.Wrapper its ? its.operations().handler() : handler)
+        instanceof ObjectProxy other) || !isValue() || !other.isValue()) {
+      return false;
+    }
+    RefValue mine = reference.found().result();
+    RefValue theirs = other.reference.found().result();
+    if (mine != null && theirs != null && mine.incarnation() != CallTarget.ANY
+        && Reference.target(mine).equals(Reference.target(theirs))) {
+      return true;
+    }
+    return (meansName() || other.meansName()) && reference.name().equals(other.reference.name())
+        && calls.namespace().equals(other.calls.namespace());
+  }
+
+  private boolean meansName() {
+    return reference.isByName() || reference.found().succeeded()
+        && reference.found().result().incarnation() == CallTarget.ANY;
+  }
+
+  /** The proxy that makes an anonymous object learns its name only later. */
+  int hashOfName() {
+    return Names.isAnonymous(reference.name()) && ReferenceNames.childIn(reference.name()) == null ? 0
+        : reference.name().hashCode();
+  }
+
+  @Override
+  public RefValue knownReference() {
+    RefValue found = reference.found().result();
+    if (found == null && reference.name().isEmpty()) {
+      throw new IllegalArgumentException("this anonymous object has not been made yet; await objects.reference(proxy) "
+          + "before you pass it on");
+    }
+    return found != null && !reference.isByName() ? found
+        : new RefValue(reference.name(), found == null ? model.name() : found.type(), CallTarget.ANY);
+  }
+
+  @Override
+  public Future<RefValue> presentReference() {
+    return reference.present();
+  }
+
+  @Override
+  public JavaType storedType() {
+    Class<?> type = model.declaration();
+    if (!calls.isLocal() || reference.receivedAs() != null) {
+      return calls.isLocal() ? reference.receivedAs() : null;
+    }
+    return terms == CallTerms.NONE && isValue() && !reference.name().isEmpty() && RemoteTypes.isRemote(type)
+        && type.getTypeParameters().length == 0 ? TypeFactory.defaultInstance().constructType(type) : null;
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  /** A method that returns the proxy's own interface answers with a reference, to its object or to another. */
+  Object orProxy(Object result, Object proxy, OperationModel operation) {
     if (result instanceof RefValue other && !other.name().equals(reference.name())) {
-      throw new Failed("TypeError", "the call has run, but it has returned another shared object; declare the result "
-          + "as RefValue, and pass it to at()", List.of(other), "");
+      return received.resolve(other, ResultShape.of(model.declaration(),
+          operation.resolve(operation.method().getGenericReturnType())).awaited());
     }
     return result instanceof RefValue ? proxy : result;
   }
@@ -148,27 +229,40 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
         .map(stored.converting(operation.resultReader()));
   }
 
-  Future<?> call(OperationModel operation, Object[] arguments) {
+  /** A blocking caller's listener may block, too, so it never runs on an event loop. */
+  private ListenerFeed.Passing pass(Object proxy, Object listener, JavaType type) {
+    ContextInternal context = calls.callersContext();
+    return calls.listeners().pass(reference.name(), listener, type, context == null
+        || context.isEventLoopContext() && !context.inThread() ? null : context.unwrap(), received.forEventsOf(proxy));
+  }
+
+  Future<?> call(Object proxy, OperationModel operation, Object[] arguments) {
     Arguments values;
     int wait = operation.waitParameter();
     if (wait >= 0 && arguments[wait] == null) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": '"
           + operation.parameters().get(wait).name() + "' is null; to wait for ever, pass Wait.forever()"));
     }
+    PassedReferences passed = !PassedReferences.mayBeIn(arguments) ? null
+        : new PassedReferences((listener, type) -> pass(proxy, listener, type));
     try {
-      values = stored.arguments(operation, arguments);
+      values = passed == null ? stored.arguments(operation, arguments)
+          : passed.apply(() -> stored.arguments(operation, arguments));
     } catch (IllegalArgumentException e) {
+      if (passed != null) {
+        passed.settle();
+      }
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
     Takings takings = takingsOf(operation);
     if (takings != Takings.NOTHING && calls.canBeGivenUp(operation, arguments, terms)) {
       Supplier<Future<Takings>> lookUp = () -> reference.found().map(found -> Takings.of(found, operation));
       TakingCall.Attempts attempts = (given, itsTerms) ->
-          send(operation, given, given == arguments ? values : stored.arguments(operation, given), itsTerms);
+          send(operation, given, given == arguments ? values : stored.arguments(operation, given), passed, itsTerms);
       return new TakingCall(calls, takings, lookUp, wait, arguments, holder, terms,
           takings == Takings.SIGNAL ? new ConditionWait(calls, this, holder, attempts) : attempts).begin();
     }
-    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, terms));
+    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, passed, terms));
   }
 
   /** Null if that depends on the object, which has not been found yet. */
@@ -178,11 +272,12 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     return found == null ? declared : Takings.of(found, operation);
   }
 
-  private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values, CallTerms itsTerms) {
+  private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values, PassedReferences passed,
+      CallTerms itsTerms) {
     int wait = operation.waitParameter();
     boolean releases = hold != null && operation.name().startsWith("release");
     Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, model.name(), operation.name(), values,
-        holder, itsTerms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
+        passed, holder, itsTerms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
         operation.answersWithData() ? stored.converting(operation.converter()) : null),
         stored.converting(operation.resultReader()));
     if (hold == null) {

@@ -14,6 +14,7 @@ import java.util.List;
 
 /** The calls of a batch, and the Futures that complete with it. */
 final class RecordedCalls {
+  final PassedReferences passed = new PassedReferences(null);
   private record Noted(OperationModel operation, StoredRecords stored, Promise<Object> answer) {
   }
 

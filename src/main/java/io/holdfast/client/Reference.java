@@ -1,5 +1,7 @@
 package io.holdfast.client;
 
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.CallTarget;
 import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
@@ -27,6 +29,8 @@ final class Reference {
   private final String name;
   private final Supplier<Future<RefValue>> search;
   private final CallsUnderWay underWay; // null unless it is by name
+  private final JavaType receivedAs; // null unless it has come in a value
+  private final HeldCalls held = new HeldCalls();
   private volatile Future<RefValue> found;
   private volatile CallTarget target;
   private volatile boolean draining; // the next object is found, and calls to the earlier one are under way
@@ -36,7 +40,8 @@ final class Reference {
   private boolean searching = true;
   private CallTarget used; // where calls went last; null before the first
 
-  private Reference(String name, Supplier<Future<RefValue>> search, boolean byName) {
+  private Reference(String name, Supplier<Future<RefValue>> search, boolean byName, JavaType receivedAs) {
+    this.receivedAs = receivedAs;
     this.name = name;
     this.search = search;
     underWay = byName ? new CallsUnderWay() : null;
@@ -45,12 +50,35 @@ final class Reference {
 
   /** @param search finds the object that has the name now, or makes it */
   static Reference byName(String name, Supplier<Future<RefValue>> search) {
-    return new Reference(name, search, true);
+    return new Reference(name, search, true, null);
   }
 
   /** @param search finds the object; runs again if it fails, and never after it has succeeded */
   static Reference toOneObject(String name, Supplier<Future<RefValue>> search) {
-    return new Reference(name, search, false);
+    return new Reference(name, search, false, null);
+  }
+
+  /** A reference that has come in a value, where this interface was declared. */
+  static Reference received(RefValue object, JavaType type) {
+    return new Reference(object.name(), () -> Future.succeededFuture(object), false, type);
+  }
+
+  JavaType receivedAs() {
+    return receivedAs;
+  }
+
+  HeldCalls held() {
+    return held;
+  }
+
+  /**
+   * The object to pass on. A name is looked up again, because its object may have been replaced since the last call. If
+   * it has none now, the receiver may still have to forget the last one.
+   */
+  Future<RefValue> present() {
+    Future<RefValue> last = found;
+    return last.failed() ? search.get() : !isByName() || !last.isComplete() ? last
+        : search.get().recover(none -> none instanceof NoSuchObject ? last : Future.failedFuture(none));
   }
 
   /** A reference to the object that this one means now, or finds next. */

@@ -19,6 +19,8 @@ import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.model.call.TraceContext;
+import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
 import io.holdfast.types.HoldOperations;
@@ -30,6 +32,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -110,15 +113,21 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final Reference hostReference = referenceTo(new RefValue("", "host", 0));
   private final HostOperations host;
   private final StateClient states;
+  private final HostOperations finder; // its Futures need no context, whose thread may be waiting for them
+  private final ReceivedReferences received;
+  private final HeldCalls heldByName = new HeldCalls();
 
-  private SharedObjects(Vertx vertx, CallPath path, CallMaker calls, AtomicLong holders, CallTerms terms) {
+  private SharedObjects(Vertx vertx, CallPath path, CallMaker calls, AtomicLong holders, CallTerms terms,
+      SharedObjects withFutures) {
     this.vertx = vertx;
     this.path = path;
     this.calls = calls;
     this.holders = holders;
     this.terms = terms;
+    received = new ReceivedReferences(withFutures == null ? this : withFutures, withFutures != null, null);
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(HOST_MODEL, hostReference);
+    finder = (HostOperations) ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT).newProxy();
     states = new StateClient(vertx, calls, host);
   }
 
@@ -182,7 +191,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */
   @ApiStatus.Internal
   public static SharedObjects over(Vertx vertx, CallPath path) {
-    return new SharedObjects(vertx, path, new CallMaker(vertx, path), new AtomicLong(), CallTerms.NONE);
+    return new SharedObjects(vertx, path, new CallMaker(vertx, path), new AtomicLong(), CallTerms.NONE, null);
   }
 
   /**
@@ -191,7 +200,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    */
   public BlockingViews blocking() {
     return blocking.updateAndGet(made -> made != null ? made : new BlockingViews(
-        new BlockingClient(new SharedObjects(vertx, path, calls, holders, CallTerms.OFF_CONTEXT))));
+        new BlockingClient(new SharedObjects(vertx, path, calls, holders, CallTerms.OFF_CONTEXT, this))));
   }
 
   // ---------------------------------------------------------------- proxies
@@ -233,7 +242,7 @@ public final class SharedObjects implements ProxiesWithOptions {
           + " is not marked @SharedType, so no object can be made from it; to use an object that exists, call "
           + "existing()");
     }
-    Supplier<Future<RefValue>> search = () -> host.create(declared.value(), name, options)
+    Supplier<Future<RefValue>> search = () -> finder.create(declared.value(), name, options)
         .map(SharedObjects::reference);
     return declaration.cast(proxy(model(declaration, valueTypes),
         name.isPresent() ? Reference.byName(name.get(), search) : Reference.toOneObject("", search)));
@@ -241,7 +250,8 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   /**
    * A typed proxy for an object that exists already. Use it for plain classes: {@code view} is an interface of your own
-   * whose methods have the names of the operations and return Futures.
+   * whose methods have the names of the operations and return Futures. A {@code void} method sends its call without
+   * waiting, and logs a failure.
    *
    * <p>Calls fail with {@code NoSuchObject} as long as no object has that name.
    */
@@ -267,7 +277,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   Reference named(String name) {
     given(name);
-    return Reference.byName(name, () -> host.find(name).map(SharedObjects::reference));
+    return Reference.byName(name, () -> finder.find(name).map(SharedObjects::reference));
   }
 
   /** A typed proxy for the object that a reference means, and never for another one of the same name. */
@@ -288,15 +298,24 @@ public final class SharedObjects implements ProxiesWithOptions {
     return (T) ObjectProxy.behind(proxy).pinned().newProxy();
   }
 
-  private TypeModel model(Class<?> view, Type... valueTypes) {
-    return models.computeIfAbsent(List.of(view, List.of(valueTypes)), key -> TypeModel.ofProxy(view, valueTypes));
+  ReceivedReferences received() {
+    return received;
+  }
+
+  TypeModel model(Class<?> view, Type... valueTypes) {
+    return models.computeIfAbsent(List.of(view, List.of(valueTypes)),
+        key -> TypeModel.ofProxy(view, received, valueTypes));
   }
 
   Object proxy(TypeModel model, Reference reference) {
+    return handler(model, reference).newProxy();
+  }
+
+  ObjectProxy handler(TypeModel model, Reference reference) {
     Caller holder = new Caller(path.session(), "proxy-" + holders.incrementAndGet(), Call.NOT_REPEATED, 0);
     boolean canBeHeld = HoldOperations.class.isAssignableFrom(model.declaration());
     HoldWatch hold = canBeHeld ? new HoldWatch(calls.lostHolds()) : null;
-    return new ObjectProxy(calls, model, reference, holder, hold, terms).newProxy();
+    return new ObjectProxy(calls, received, model, reference, holder, hold, terms);
   }
 
   private static RefValue reference(HostOperations.Created created) {
@@ -424,7 +443,7 @@ public final class SharedObjects implements ProxiesWithOptions {
       together.requireUsed();
       RecordedCalls recorded = together.calls();
       done = together.send(sent -> this.calls.call(hostReference, "host", "batch", Arguments.positional(sent),
-          unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
+          recorded.passed, unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
@@ -434,8 +453,19 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** The reference to the object behind a proxy. References can be stored in other objects. */
   public Future<RefValue> reference(Object proxy) {
     Promise<RefValue> promise = calls.promise();
-    ObjectProxy.behind(proxy).reference().await(Reference.LAST, found -> found.onComplete(promise));
+    ObjectProxy handler = ReferenceHandler.behind(proxy) instanceof BlockingClient.Wrapper blocks
+        ? blocks.operations().handler() : ObjectProxy.behind(proxy);
+    handler.reference().await(Reference.LAST, found -> found.onComplete(promise));
     return CallFutures.of(promise.future());
+  }
+
+  /**
+   * Sets what runs when a listener that this client has passed misses events, or ends. The handler runs where the
+   * listener does, in the order of its events. Without one, the client logs a warning.
+   */
+  public SharedObjects onListenerNotice(Handler<ListenerNotice> handler) {
+    calls.listeners().onNotice(handler);
+    return this;
   }
 
   // ---------------------------------------------------------------- without a declaration
@@ -446,14 +476,18 @@ public final class SharedObjects implements ProxiesWithOptions {
    */
   public Future<Value> call(String object, String operation, Object... arguments) {
     Value[] values = new Value[arguments.length];
+    PassedReferences passed = new PassedReferences(null);
     for (int i = 0; i < values.length; i++) {
       try {
-        values[i] = JavaValues.toValue(arguments[i]);
+        Object argument = arguments[i];
+        values[i] = passed.apply(() -> JavaValues.toValue(argument));
       } catch (IllegalArgumentException e) {
         return CallFutures.of(Future.failedFuture(new BadArguments(object + "." + operation + ": " + e.getMessage())));
       }
     }
-    return call(object, operation, Arguments.positional(values));
+    return passed.isEmpty() ? call(object, operation, Arguments.positional(values)) : CallFutures.map(
+        send(CallTarget.of(object), operation, Arguments.positional(values), passed, Call.NO_DEADLINE, terms),
+        Value.class::cast);
   }
 
   /** Calls an operation by name, with arguments by position or by name. The call has no deadline. */
@@ -483,7 +517,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
     if (Takings.mayBeIn(operation) && calls.withdraws() && terms.onContext()) {
       Future<?> taken = new TakingCall(calls, null, () -> calls.takingsAt(object, operation), -1, null, unnamed, terms,
-          (none, its) -> send(CallTarget.of(object), operation, arguments, deadline, its)).begin();
+          (none, its) -> send(CallTarget.of(object), operation, arguments, null, deadline, its)).begin();
       return (Future<Value>) taken;
     }
     Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline, null);
@@ -499,14 +533,17 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline,
       IdempotencyKey key) {
-    return CallFutures.map(send(target, operation, arguments, deadline, key == null ? terms : terms.withKey(key)),
+    return CallFutures.map(send(target, operation, arguments, null, deadline, key == null ? terms : terms.withKey(key)),
         Value.class::cast);
   }
 
-  private Future<Object> send(CallTarget target, String operation, Arguments arguments, long deadline, CallTerms its) {
+  private Future<Object> send(CallTarget target, String operation, Arguments arguments, PassedReferences passed,
+      long deadline, CallTerms its) {
     Promise<Object> promise = calls.promise(its);
-    calls.send(target, CallRequest.plain(operation, arguments, false, unnamed, deadline,
-        Origin.current(), calls.trace(null, operation, promise), promise).with(its));
+    Origin origin = Origin.current();
+    TraceContext trace = calls.trace(null, operation, promise);
+    calls.inOrder(heldByName, arguments, passed, deadline, promise, complete -> calls.send(target,
+        CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise).with(its)));
     return promise.future();
   }
 

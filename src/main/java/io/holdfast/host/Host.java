@@ -155,6 +155,7 @@ public final class Host implements Shareable {
   private final FrameMemory frameMemory;
   private final ObjectsAddress address;
   private final VerticleObjects ofVerticles;
+  private final HostReferences references;
   private final List<Clock.Timer> chores;
   private volatile Clock.Timer idleChore;
   private final Journal journal;
@@ -173,6 +174,7 @@ public final class Host implements Shareable {
     this.options = options;
     journal = options.getJournal();
     clock = platform.clock();
+    references = new HostReferences(this, platform::newId);
     Parts parts = new Parts(platform);
     directory = platform.network().<Directory>map(network -> new ClusterDirectory(network.nodeId(),
         journal instanceof ReplicatedLog log ? log : null, network.members(), network.transport(), clock, options,
@@ -862,13 +864,13 @@ public final class Host implements Shareable {
    * @return fails with {@code WrongType} if the name is taken
    */
   public Future<HostOperations.Created> deployPlain(String name, Object instance, String... exposed) {
-    return deployPlain(name, instance, exposed, () -> SharedObject.ofPlain(instance));
+    return deployPlain(name, instance, exposed, Set.of(), () -> SharedObject.ofPlain(instance));
   }
 
-  Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed,
+  Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed, Set<Class<?>> remote,
       Supplier<SharedObject<?>> factory) {
     ObjectType type = BuiltInTypes.withDistinctName(typeNameOf(instance.getClass()),
-        distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed)));
+        distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed), remote));
     return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory).onSuccess(made -> {
       if (instance instanceof StateForm) {
         log.warn("'{}' is not stored, although its class implements StateForm: an instance that you deploy lives only "
@@ -957,7 +959,7 @@ public final class Host implements Shareable {
   }
 
   private CallingObject client(ObjectVerticle object) {
-    return new CallingObject(object, router, sessions);
+    return new CallingObject(object, router, sessions, references);
   }
 
   private Future<Void> dropped(ObjectVerticle verticle) {

@@ -1,8 +1,10 @@
 package io.holdfast.host;
 
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.reference.InstanceReferences;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -10,7 +12,6 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,10 +39,16 @@ import org.jetbrains.annotations.ApiStatus;
  */
 public final class SharedVerticle implements Deployable {
   private final String name;
-  private final BiFunction<Host, Context, Future<?>> deployment; // null if there is a recipe
+  private final OnOneNode deployment; // null if there is a recipe
   private final Recipe recipe;
+  private final Set<Class<?>> remote; // null for a declared type
 
-  private SharedVerticle(String name, BiFunction<Host, Context, Future<?>> deployment) {
+  private interface OnOneNode {
+    Future<?> deploy(Host host, Context context, Set<Class<?>> remote);
+  }
+
+  private SharedVerticle(String name, Set<Class<?>> remote, OnOneNode deployment) {
+    this.remote = remote;
     this.name = name;
     this.deployment = deployment;
     recipe = null;
@@ -49,6 +56,7 @@ public final class SharedVerticle implements Deployable {
 
   private SharedVerticle(Recipe recipe) {
     name = recipe.name();
+    remote = recipe.remote();
     deployment = null;
     this.recipe = recipe;
   }
@@ -82,7 +90,8 @@ public final class SharedVerticle implements Deployable {
   private static SharedVerticle standing(String name, Class<?> type, Supplier<?> factory, boolean storesFields,
       String[] exposed) {
     return new SharedVerticle(new Recipe(Objects.requireNonNull(name, "name"), Objects.requireNonNull(type, "type"),
-        Objects.requireNonNull(factory, "factory"), storesFields, with(Set.of(), exposed), Set.of(), Set.of()));
+        Objects.requireNonNull(factory, "factory"), storesFields, with(Set.of(), exposed), Set.of(), Set.of(),
+        Set.of()));
   }
 
   /**
@@ -95,7 +104,7 @@ public final class SharedVerticle implements Deployable {
     Recipe own = recipe().orElseThrow(() -> new IllegalStateException("reading() is for durable objects and "
         + "singletons; mark the methods @Operation(reads = true) instead"));
     return new SharedVerticle(new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
-        with(own.reading(), methods), own.without()));
+        with(own.reading(), methods), own.without(), remote));
   }
 
   /**
@@ -108,10 +117,32 @@ public final class SharedVerticle implements Deployable {
     Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
         + "durable objects, because no others store their fields; leave it out"));
     return new SharedVerticle(new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
-        with(own.without(), fields)));
+        with(own.without(), fields), remote));
   }
 
-  private static Set<String> with(Set<String> names, String[] more) {
+  /**
+   * Returns an object whose methods take and return these interfaces by reference. An interface that extends {@code
+   * java.rmi.Remote}, or whose methods return Futures, need not be named.
+   *
+   * @throws IllegalArgumentException for a class, an interface of the JDK, or one that is always a value
+   * @throws IllegalStateException for an object of a declared type
+   */
+  public SharedVerticle remote(Class<?>... interfaces) {
+    if (remote == null) {
+      throw new IllegalStateException("remote() is for plain classes; let a declared type take a RefValue instead");
+    }
+    for (Class<?> each : interfaces) {
+      if (!RemoteTypes.canBeRemote(each)) {
+        throw new IllegalArgumentException(each.getName() + " cannot travel by reference; name an interface of your "
+            + "own that is neither sealed, nor a collection, nor annotated for Jackson");
+      }
+    }
+    return recipe == null ? new SharedVerticle(name, with(remote, interfaces), deployment)
+        : new SharedVerticle(new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(), recipe.exposed(),
+            recipe.reading(), recipe.without(), with(remote, interfaces)));
+  }
+
+  private static <T> Set<T> with(Set<T> names, T[] more) {
     return Stream.concat(names.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet());
   }
 
@@ -121,7 +152,7 @@ public final class SharedVerticle implements Deployable {
    * @param factory makes a new object for each deployment
    */
   public static <T extends SharedObject<?>> SharedVerticle of(String name, Class<T> type, Supplier<T> factory) {
-    return new SharedVerticle(name, (host, context) ->
+    return new SharedVerticle(name, null, (host, context, none) ->
         host.deploy(name, type, () -> ObjectDeployment.make(context, factory)));
   }
 
@@ -132,8 +163,16 @@ public final class SharedVerticle implements Deployable {
    */
   public static SharedVerticle ofPlain(String name, Object instance, String... exposed) {
     String[] methods = exposed.clone();
-    return new SharedVerticle(name, (host, context) -> host.deployPlain(name, instance, methods,
-        () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
+    return new SharedVerticle(name, Set.of(), (host, context, remote) -> host.deployPlain(name, instance, methods,
+        remote, () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
+  }
+
+  /**
+   * Whether this is a listener that a shared object has been given, and whose client has gone. The host removes such a
+   * listener from the collections and maps in the object's fields. Use this if you keep it in any other way.
+   */
+  public static boolean hasEnded(Object listener) {
+    return InstanceReferences.hasEnded(listener);
   }
 
   /**
@@ -156,7 +195,7 @@ public final class SharedVerticle implements Deployable {
       return RecipeDeployment.deploy(recipe, (ContextInternal) context);
     }
     return Host.start(context.owner(), new HostOptions()).compose(host ->
-        deployment.apply(host, context).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
+        deployment.deploy(host, context, remote).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
   }
 
   @Override

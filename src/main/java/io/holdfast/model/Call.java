@@ -13,6 +13,7 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.RequestResults;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
+import io.holdfast.model.reference.PassedRights;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -56,6 +57,7 @@ public abstract class Call {
   private volatile int rescues;
   private Consumer<HoldfastException> witness; // null for nearly all calls
   private Author author;
+  private PassedRights rights = PassedRights.ALL;
   private boolean hidesStack;
 
   /**
@@ -164,6 +166,16 @@ public abstract class Call {
   /** The node at which the call enters says who has made it, because the leader may know only its session's id. */
   public final void madeBy(Author known) {
     author = known;
+  }
+
+  /** What its maker may do with the objects that its arguments refer to. */
+  public final PassedRights rights() {
+    return rights;
+  }
+
+  /** Call this before the call is routed. */
+  public final void passesWith(PassedRights known) {
+    rights = known;
   }
 
   /** Has the failure, or null for a success, shown to this one before the caller gets it. The first witness stays. */

@@ -8,20 +8,28 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.marks.FormerArguments;
 import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.model.reference.ReferenceForms;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.schema.Strictness;
 import io.vertx.core.Future;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Makes operations of the methods of one interface. Each method throws an IllegalArgumentException if it cannot. */
-record InterfaceReader(String typeName, JavaType type) {
+record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
+  InterfaceReader(String typeName, JavaType type) {
+    this(typeName, type, ReferenceScope.NONE);
+  }
+
   /** A method that caller and object have both declared. */
   OperationModel declared(Method method, Conversions arguments, Conversions results, boolean isTried) {
-    MethodForm form = formOf(method, arguments, returned -> results.of(MethodForm.awaited(returned)));
+    MethodForm form = formOf(method, () -> MethodForm.of(type, method, arguments,
+        returned -> forClient(results.of(MethodForm.awaited(returned)), results)));
     OperationModel former = method.isAnnotationPresent(FormerArguments.class) ? null
         : Stream.of(method.getDeclaringClass().getMethods())
             .filter(other -> other.getName().equals(method.getName()))
@@ -31,22 +39,27 @@ record InterfaceReader(String typeName, JavaType type) {
         isCommon(method) ? commonOverload(form) : form.name().equals(CommonNames.CANCEL) ? Arguments.BEST_FIT : null);
   }
 
-  /** A method with a Future, of a caller's own view of a plain class. */
+  /** A method with a Future or without a result, of a caller's own view of a plain class. */
   OperationModel ofView(Method method, Conversions arguments, Conversions results) {
-    return ofCaller(formOf(method, arguments, returned -> shapeOf(method).reader(results)));
+    return ofCaller(formOf(method, () -> ReferenceForms.of(type, method, arguments,
+        returned -> forClient(shapeOf(method).reader(results), results))));
   }
 
   /** A method of an interface that the plain class implements. */
-  OperationModel blocking(Method method) {
+  OperationModel blocking(Method method, Predicate<Class<?>> isReference) {
     ResultShape shape = shapeOf(method);
     if (shape.future() != null && shape.future() != Future.class
         && !shape.future().isAssignableFrom(CompletableFuture.class)) {
       throw new IllegalArgumentException("a proxy cannot make a " + shape.future().getName()
           + "; declare a CompletionStage");
     }
-    Conversions both = new Conversions(Conversions.TypeUse.ANY);
-    MethodForm form = MethodForm.of(type, method, both, returned -> shape.readerInOrder(both));
+    Conversions both = new Conversions(Conversions.TypeUse.ANY, isReference);
+    MethodForm form = ReferenceForms.of(type, method, both, returned -> forClient(shape.readerInOrder(both), both));
     return ofCaller(form.named(CommonNames.unreserved(form.name())));
+  }
+
+  private Conversion forClient(Conversion result, Conversions source) {
+    return source.hasReferences() ? client.reading(result) : result;
   }
 
   private OperationModel ofCaller(MethodForm form) {
@@ -70,9 +83,9 @@ record InterfaceReader(String typeName, JavaType type) {
     return ResultShape.of(type.getRawClass(), MethodForm.resolve(type, method, method.getGenericReturnType()));
   }
 
-  private MethodForm formOf(Method method, Conversions arguments, Function<JavaType, Conversion> results) {
+  private static MethodForm formOf(Method method, Supplier<MethodForm> read) {
     try {
-      return MethodForm.of(type, method, arguments, results);
+      return read.get();
     } catch (IllegalArgumentException e) {
       throw MethodForm.refusal(method, e.getMessage());
     }

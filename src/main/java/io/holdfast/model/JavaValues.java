@@ -5,10 +5,13 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.Value;
 import io.vertx.core.buffer.Buffer;
@@ -19,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Converts Java objects to values and back, by the class that an object has at run time. Thread-safe. The page
@@ -62,6 +64,14 @@ public final class JavaValues {
     }
     if (object instanceof Value value) {
       return value;
+    }
+    ReferenceHandler proxy = ReferenceHandler.behind(object);
+    if (proxy != null && !(object instanceof Collection || object instanceof Map)) {
+      RefValue reference = ReferenceScope.current().referenceOf(proxy);
+      if (reference == null) {
+        throw new IllegalArgumentException("a client's listener is not a value; send its name instead");
+      }
+      return reference;
     }
     Class<?> type = object instanceof Enum<?> constant ? constant.getDeclaringClass() : object.getClass();
     return BY_CLASS.get(type).toValue(object);

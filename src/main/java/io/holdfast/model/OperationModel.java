@@ -14,6 +14,7 @@ import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.call.CallVersions;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -103,8 +104,7 @@ public final class OperationModel {
     name = form.name();
     Operation declared = method.getAnnotation(Operation.class);
     doc = declared == null ? "" : declared.value();
-    reads = plain != null && plain.isSaidToRead()
-        || (declared != null ? declared.reads() : plain != null && plain.isKnownToRead());
+    reads = plain != null ? plain.reads() : declared != null && declared.reads();
     grows = declared != null && declared.grows();
     shrinks = declared != null && declared.shrinks();
     isInternal = method.isAnnotationPresent(Internal.class);
@@ -179,7 +179,8 @@ public final class OperationModel {
 
   private Overloads.Candidate<OperationModel> candidate() {
     return new Overloads.Candidate<>(this, signature(), parameters,
-        parameters().stream().<Class<?>>map(each -> resolve(each.type()).getRawClass()).toList(), plain.overloads());
+        parameters().stream().<Class<?>>map(each -> resolve(each.type()).getRawClass()).toList(), plain.overloads(),
+        plain.takesReferences());
   }
 
   /** The methods that this operation stands for; empty unless its name is overloaded. */
@@ -388,10 +389,16 @@ public final class OperationModel {
    * @throws BadArguments as {@link #bind}; then the method did not run
    */
   public Object run(Object target, Arguments arguments) throws Throwable {
+    return run(target, arguments, ReferenceScope.NONE);
+  }
+
+  /** The same for an object that takes and gives references. */
+  public Object run(Object target, Arguments arguments, ReferenceScope scope) throws Throwable {
     if (former != null && !parameters.have(arguments)) {
       return former.run(target, arguments);
     } else if (plain != null) {
-      return plain.run(handle.get(), target, parameters.bind(arguments), arguments.overload());
+      return plain.run(handle.get(), target, plain.takesReferences() ? scope.apply(() -> parameters.bind(arguments))
+          : parameters.bind(arguments), arguments.overload(), scope);
     }
     return (Object) handle.get().invokeExact(target, parameters.bind(arguments));
   }

@@ -81,7 +81,7 @@ public final class Options {
       try {
         Options its = of(typeName, each);
         usable.add(new Overloads.Candidate<>(its, signature, its.parameters, List.of(each.getParameterTypes()),
-            Set.of()));
+            Set.of(), false));
       } catch (IllegalArgumentException unfit) {
         leftOut.add(signature + " cannot be used: " + unfit.getMessage());
       }

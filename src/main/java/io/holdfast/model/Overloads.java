@@ -30,12 +30,16 @@ final class Overloads<T> {
    * @param types of its parameters, with what their variables stand for
    * @param names the texts by which a typed caller names it
    */
-  record Candidate<T>(T chosen, String signature, Parameters parameters, List<Class<?>> types, Set<String> names) {
+  record Candidate<T>(T chosen, String signature, Parameters parameters, List<Class<?>> types, Set<String> names,
+      boolean takesReferences) {
   }
 
   /** A candidate, with the type of parameter that each argument would get, and its distance from that. */
   private record Match<T>(Candidate<T> candidate, boolean gathers, Class<?>[] types, int[] distances) {
     boolean beats(Match<T> other) {
+      if (candidate.takesReferences != other.candidate.takesReferences) { // released calls keep their overloads
+        return other.candidate.takesReferences;
+      }
       return gathers == other.gathers ? isAsGoodAs(other) && !other.isAsGoodAs(this) : other.gathers;
     }
 

@@ -51,6 +51,7 @@ public class PromisedCall extends Call {
       }
     };
     call.madeBy(original.author());
+    call.passesWith(original.rights());
     original.onCancel(call::cancel);
     return call;
   }

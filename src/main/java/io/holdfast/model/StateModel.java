@@ -23,6 +23,7 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.binding.StateConversion;
 import io.holdfast.model.binding.StoredKind;
 import io.holdfast.model.binding.UpgradeParts;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
@@ -75,7 +76,8 @@ public final class StateModel {
     this.isOfActor = isOfActor;
     this.strictness = strictness;
     recordClass = record;
-    Conversions parts = new Conversions(isOfActor ? Conversions.TypeUse.STATE_OF_ACTOR : Conversions.TypeUse.ANY);
+    Conversions parts = isOfActor ? new Conversions(Conversions.TypeUse.STATE_OF_ACTOR)
+        : new Conversions(Conversions.TypeUse.ANY, RemoteTypes::isRemoteOrListener);
     shape = shapeOf(record, parts);
     schema = new JavaSchemas().stateOf(record);
     showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));

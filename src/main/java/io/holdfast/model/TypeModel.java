@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.plain.ChildTypes;
 import io.holdfast.model.plain.MethodList;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -49,9 +53,11 @@ public final class TypeModel {
   private final Map<Method, OperationModel> byMethod;
   private final Supplier<List<ClassSchema>> versions;
   private final MethodList methods;
+  private final ChildTypes children; // null unless it is a plain class
 
   private TypeModel(String name, Class<?> declaration, List<OperationModel> all, MethodList methods,
-      boolean storesAnnotatedRecords) {
+      boolean storesAnnotatedRecords, ChildTypes children) {
+    this.children = children;
     SharedType declared = declaration.isInterface() ? declaration.getAnnotation(SharedType.class) : null;
     this.name = name;
     this.declaration = declaration;
@@ -89,6 +95,7 @@ public final class TypeModel {
     byMethod = new HashMap<>();
     versions = List::of;
     methods = MethodList.NONE;
+    children = null;
     Arrays.stream(unlisted).forEach(operation -> byOtherName.put(operation.name(), operation));
     internal = Arrays.stream(unlisted).filter(OperationModel::isInternal).toList();
     this.name = name;
@@ -108,6 +115,7 @@ public final class TypeModel {
     this.versions = versions;
     this.methods = methods;
     this.name = name;
+    children = same.children;
     doc = same.doc;
     python = same.python;
     declaration = same.declaration;
@@ -143,30 +151,33 @@ public final class TypeModel {
    *     message names the method and says what to change
    */
   public static TypeModel of(Class<?> declaration, Type... valueTypes) {
-    return ofFutures(declaration, false, valueTypes).withoutOverloads();
+    return ofFutures(declaration, false, ReferenceScope.NONE, valueTypes).withoutOverloads();
   }
 
   /** As {@link #of}, for a client's proxy. Its view of a plain class may have overloads and fluent methods. */
-  public static TypeModel ofProxy(Class<?> declaration, Type... valueTypes) {
-    return declaration.isAnnotationPresent(SharedType.class) ? of(declaration, valueTypes)
-        : ofFutures(declaration, true, valueTypes);
+  public static TypeModel ofProxy(Class<?> declaration, ReferenceScope client, Type... valueTypes) {
+    return !declaration.isAnnotationPresent(SharedType.class) ? ofFutures(declaration, true, client, valueTypes)
+        : ofFutures(declaration, false, isBuiltIn(declaration) ? client : ReferenceScope.NONE, valueTypes)
+            .withoutOverloads();
   }
 
   /** Reads any interface for a blocking proxy. Methods whose arguments or results cannot travel are left out. */
-  public static TypeModel ofBlockingProxy(Class<?> declaration, Type... valueTypes) {
-    InterfaceReader reader = new InterfaceReader(nameOf(declaration), bound(declaration, Object.class, valueTypes));
+  public static TypeModel ofBlockingProxy(Class<?> declaration, ReferenceScope client, Predicate<Class<?>> isReference,
+      Type... valueTypes) {
+    InterfaceReader reader = new InterfaceReader(nameOf(declaration), bound(declaration, Object.class, valueTypes),
+        client);
     List<OperationModel> operations = new ArrayList<>();
     SortedMap<String, String> reasons = new TreeMap<>();
     for (Method method : declaration.getMethods()) {
       try {
         if (!Modifier.isStatic(method.getModifiers()) && !method.isBridge() && !PlainClass.isOfObject(method)) {
-          operations.add(reader.blocking(method));
+          operations.add(reader.blocking(method, isReference));
         }
       } catch (IllegalArgumentException unfit) {
         reasons.put(Signatures.of(method), unfit.getMessage());
       }
     }
-    return new TypeModel(nameOf(declaration), declaration, operations, new MethodList(reasons), false);
+    return new TypeModel(nameOf(declaration), declaration, operations, new MethodList(reasons), false, null);
   }
 
   private static String nameOf(Class<?> declaration) {
@@ -191,26 +202,31 @@ public final class TypeModel {
     return variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound);
   }
 
-  private static TypeModel ofFutures(Class<?> declaration, boolean isView, Type... valueTypes) {
+  private static TypeModel ofFutures(Class<?> declaration, boolean isView, ReferenceScope client, Type... valueTypes) {
     JavaType type = bound(declaration, Value.class, valueTypes);
     List<Method> methods = methodsOf(declaration);
     for (Method method : methods) {
-      requireFuture(declaration, method);
+      if (!isView || method.getReturnType() != void.class) {
+        requireFuture(declaration, method);
+      }
     }
+    Predicate<Class<?>> isReference = each -> client != ReferenceScope.NONE
+        && (RemoteTypes.isRemote(each) || isView && RemoteTypes.canBeRemote(each) && RemoteTypes.isListener(each));
     // A container takes a user's values with their nulls, so StoredRecords must be able to read those back.
     Conversions arguments = new Conversions(isBuiltIn(declaration) && Arrays.stream(valueTypes)
-        .anyMatch(each -> each != Value.class) ? Conversions.TypeUse.ANY : Conversions.TypeUse.DECLARED_PARAMETER);
+        .anyMatch(each -> each != Value.class) ? Conversions.TypeUse.ANY : Conversions.TypeUse.DECLARED_PARAMETER,
+        isReference);
     if (isBuiltIn(declaration)) { // so that a refusal names the class, and not the first operation that uses it
       type.getBindings().getTypeParameters().forEach(arguments::of);
     }
-    Conversions results = new Conversions(Conversions.TypeUse.ANY);
+    Conversions results = new Conversions(Conversions.TypeUse.ANY, isReference);
     // A container such as a dict may hold values that only another language reads.
     boolean isTried = declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
-    InterfaceReader reader = new InterfaceReader(nameOf(declaration), type);
+    InterfaceReader reader = new InterfaceReader(nameOf(declaration), type, client);
     List<OperationModel> operations = methods.stream().map(each -> isView ? reader.ofView(each, arguments, results)
         : reader.declared(each, arguments, results, isTried)).toList();
     return new TypeModel(nameOf(declaration), declaration, operations, MethodList.NONE,
-        isBuiltIn(declaration) && !results.annotatedRecords().isEmpty());
+        isBuiltIn(declaration) && !results.annotatedRecords().isEmpty(), null);
   }
 
   private TypeModel withoutOverloads() {
@@ -243,8 +259,8 @@ public final class TypeModel {
     InterfaceReader reader = new InterfaceReader(name, TYPES.constructType(declaration));
     Conversions both = new Conversions(Conversions.TypeUse.ANY);
     return new TypeModel(name, declaration, methodsOf(declaration).stream()
-        .map(each -> reader.declared(each, both, both, true)).toList(), MethodList.NONE, false).withoutOverloads()
-        .withoutInternal();
+        .map(each -> reader.declared(each, both, both, true)).toList(), MethodList.NONE, false, null)
+        .withoutOverloads().withoutInternal();
   }
 
   /** Only actors refuse the calls of clients, so anywhere else the mark would protect nothing. */
@@ -313,8 +329,13 @@ public final class TypeModel {
 
   public static TypeModel ofPlainClass(String name, Class<?> type, PlainClass read) {
     return new TypeModel(name, type, read.callable().stream()
-        .map(each -> new OperationModel(name, each, Strictness.of(type))).toList(), read.list(), false)
-        .withoutInternal();
+        .map(each -> new OperationModel(name, each, Strictness.of(type))).toList(), read.list(), false,
+        new ChildTypes(name, read)).withoutInternal();
+  }
+
+  /** Null unless it is a plain class. */
+  public ChildTypes children() {
+    return children;
   }
 
   /** Whether it is a simple plain class, as {@code model.plain} defines that. */

@@ -10,6 +10,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.object.reference.ReferenceHost;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -58,6 +59,11 @@ public interface ObjectClient {
   /** Whether an operator has paused the jobs of all schedules. */
   default boolean pausesSchedules() {
     return false;
+  }
+
+  /** For plain objects. */
+  default ReferenceHost references() {
+    throw new Unavailable("a test kit passes no objects by reference; deploy the object on a host");
   }
 
   /** For pools. */

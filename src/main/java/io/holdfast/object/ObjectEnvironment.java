@@ -79,7 +79,7 @@ public interface ObjectEnvironment {
     // nobody asks
   }
 
-  /** The object as a client of others. On the object's context. */
+  /** The object as a client of others. Callable from any thread. */
   default ObjectClient client() {
     throw new UnsupportedOperationException("this host lets its objects call nobody");
   }

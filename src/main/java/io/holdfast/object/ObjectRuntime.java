@@ -24,6 +24,7 @@ import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -136,6 +137,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
       turns.begin();
       run(call);
       turns.drain();
+    } else if (!live.hasEnded() && object instanceof UserObject<?> user && user.answersBesideTurns(call)) {
+      return;
     } else if (turns.pending() != null && !isInBatch() && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
       decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
       turn.close();
@@ -228,6 +231,12 @@ public final class ObjectRuntime implements SessionLedger.Member {
     OperationModel operation;
     try {
       admit(call);
+      if (object instanceof UserObject<?> user && !(call instanceof JoinCall)) {
+        user.prepare(call);
+        if (user.answersBesideTurns(call)) {
+          return;
+        }
+      }
       operation = operationOf(call);
       if (call.idempotencyKey() != null && (operation == null || isCommon(operation) || call instanceof JoinCall)) {
         throw IdempotencyKey.refusalOf(call);
@@ -283,19 +292,16 @@ public final class ObjectRuntime implements SessionLedger.Member {
       expiry.used();
       return JoinCall.MODEL;
     }
-    if (object instanceof UserObject<?> user) {
-      user.prepare(call);
-    }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
       expiry.used();
       return live.type.model().overloadOf(own, call.arguments());
-    } else if (call.operation().equals(BATCH)) {
+    } else if (call.operation().equals(BATCH) || ReferenceNames.childCalledBy(call.operation()) != null) {
       expiry.used();
     }
     CommonNames.requireUnmistaken(live.type.model(), call.data());
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
-    common = common == null && object instanceof UserObject<?> user ? user.ofHost(call.operation()) : common;
+    common = common == null && object instanceof UserObject<?> user ? user.ofHost(call) : common;
     return common != null || call.operation().equals(RECEIVED) ? common
         : live.type.model().operation(call.operation()); // which throws
   }
@@ -708,6 +714,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Counts as a call where idle objects are dropped. */
   void touch() {
     lastCallMs = host.clock().nowMs();
+  }
+
+  void dropIdleChildren(long sinceMs) {
+    ((PlainObject<?>) object).dropIdleChildren(sinceMs);
   }
 
   void dropIfIdle(long sinceMs) {

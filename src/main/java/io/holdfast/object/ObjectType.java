@@ -117,9 +117,9 @@ public final class ObjectType {
 
   /** As {@link #ofPlainInstance}. The arguments of a collection get the classes of what it contains now. */
   @ApiStatus.Internal
-  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed) {
+  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote) {
     Class<?> type = instance.getClass();
-    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed)),
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote)),
         Options.none(name), false);
   }
 
@@ -134,7 +134,7 @@ public final class ObjectType {
   @ApiStatus.Internal
   public static ObjectType ofRecipe(String name, Recipe recipe) {
     return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
-        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading())));
+        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote())));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {

@@ -76,7 +76,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   private List<QuotaAccount> counted = accounts; // on the context only
   private volatile boolean hasBegun;
   private int turns; // on the context only
-  private ObjectClient client; // likewise; null for nearly all objects
+  private ObjectClient client; // guarded by this; null for nearly all objects
 
   /**
    * What all objects of a host have in common.
@@ -326,6 +326,13 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
     run(runtime::touch);
   }
 
+  /** Ends the children that have not been called since that time. On any thread. */
+  public void dropIdleChildren(long sinceMs) {
+    if (runtime.isOfPlainClass()) {
+      run(() -> runtime.dropIdleChildren(sinceMs));
+    }
+  }
+
   /** Drops the object when it has not been called since that time and nobody else says when it ends. On any thread. */
   public void dropIfIdle(long sinceMs) {
     if (place == null) {
@@ -465,7 +472,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   }
 
   @Override
-  public ObjectClient client() {
+  public synchronized ObjectClient client() {
     if (client == null) {
       client = shared.clients().apply(this);
     }

@@ -416,6 +416,11 @@ public abstract class SharedObject<F> {
     return operation.run(this, arguments);
   }
 
+  /** Converts what the call's operation has returned. */
+  Value valueOf(Call call, OperationModel operation, Object result) {
+    return operation.resultValue(result);
+  }
+
   /** Whether a Future that an operation returns fails by itself when the deadline of the call passes. */
   boolean keepsDeadlines() {
     return false;

@@ -14,9 +14,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Bookkeeping;
-import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.overview.Loss;
-import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -399,8 +397,7 @@ final class Turn {
     }
     Value value;
     try {
-      value = result == PlainMethod.ITSELF ? new RefValue(live.name, live.type.name(), live.incarnation)
-          : operation.resultValue(result);
+      value = live.object.valueOf(call, operation, result);
     } catch (RuntimeException e) {
       finishWithoutValue(call, operation, e.getMessage());
       return;

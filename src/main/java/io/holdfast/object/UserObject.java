@@ -10,7 +10,9 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.overview.Who;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -48,6 +50,30 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   /** Comes before a call is matched with an operation. It may refuse the call, or {@linkplain #holdUntil hold} it. */
   protected void prepare(Call call) {
+  }
+
+  /** Takes over a call that needs no turn, and returns whether it has. */
+  protected boolean answersBesideTurns(Call call) {
+    return false;
+  }
+
+  @Override
+  protected Value valueOf(Call call, OperationModel operation, Object result) {
+    return result == PlainMethod.ITSELF ? ownReference() : operation.resultValue(result);
+  }
+
+  protected final RefValue ownReference() {
+    LiveObject live = turn().live();
+    return new RefValue(live.name, live.type.name(), live.incarnation);
+  }
+
+  protected final TypeModel ownModel() {
+    return turn().live().type.model();
+  }
+
+  /** Whether the Future of an operation is awaited. */
+  protected final boolean awaitsOperation() {
+    return turn().turns().pending() != null;
   }
 
   /** Throw the result from {@link #prepare}: no turn runs until the future is complete, and then that call again. */
@@ -117,8 +143,8 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return null;
   }
 
-  /** An operation that the host itself calls, and that the user's class does not have; null if there is none. */
-  protected OperationModel ofHost(String operation) {
+  /** The operation of a call that the user's class does not have, such as one of the host; null if there is none. */
+  protected OperationModel ofHost(Call call) {
     return null;
   }
 

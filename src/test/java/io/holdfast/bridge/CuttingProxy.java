@@ -136,7 +136,7 @@ public final class CuttingProxy {
   }
 
   /** Where new connections lead to. */
-  void target(int port) {
+  public void target(int port) {
     target = port;
   }
 

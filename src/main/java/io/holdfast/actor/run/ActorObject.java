@@ -234,8 +234,8 @@ final class ActorObject extends FactObject {
   }
 
   @Override
-  protected OperationModel ofHost(String operation) {
-    return StateEdit.operation(operation);
+  protected OperationModel ofHost(Call call) {
+    return StateEdit.operation(call.operation());
   }
 
   @Override

@@ -30,7 +30,8 @@ final class Answer<T> {
   static void requireBlockingThread() {
     if (Context.isOnEventLoopThread()) {
       throw new IllegalStateException("a blocking view was used on an event loop, which must not block; use it in "
-          + "executeBlocking or on a virtual thread, or use the proxy that returns Futures");
+          + "executeBlocking or on a virtual thread, or use the proxy that returns Futures. If a shared object calls "
+          + "it, deploy that with ThreadingModel.WORKER");
     }
   }
 

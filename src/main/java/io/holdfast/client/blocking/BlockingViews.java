@@ -1,10 +1,12 @@
 package io.holdfast.client.blocking;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.client.BlockingClient;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.types.QueueOptions;
+import io.holdfast.value.RefValue;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +76,7 @@ public final class BlockingViews {
    * changed the entry meanwhile. Iterators read page by page, in no promised order, and are weakly consistent.
    */
   public <K, V> ConcurrentMap<K, V> map(String name, Class<K> keyType, Class<V> valueType) {
-    return new MapView<>(client.objects(), name, boxed(keyType), boxed(valueType));
+    return new MapView<>(client.objects(), client.received(), name, boxed(keyType), boxed(valueType));
   }
 
   /**
@@ -87,10 +89,37 @@ public final class BlockingViews {
    */
   @SuppressWarnings("unchecked") // T is the interface, with its type arguments
   public <T> T existing(Class<? super T> view, String name, Type... valueTypes) {
-    TypeModel model = models.computeIfAbsent(List.of(view, List.of(valueTypes)),
-        key -> TypeModel.ofBlockingProxy(view, valueTypes));
-    return (T) Proxy.newProxyInstance(view.getClassLoader(), new Class<?>[] {view},
-        new InterfaceView(model, name, client.operationsOf(model, name)));
+    TypeModel model = model(view, false, valueTypes);
+    return (T) new InterfaceView(model, name, client.operationsOf(model, name), false).proxyOf(view);
+  }
+
+  /**
+   * As {@link #existing}, for code that was written for RMI. A method that declares {@code RemoteException} throws one
+   * in place of Holdfast's errors: {@code NoSuchObjectException} if the object is gone, and {@code ConnectException} if
+   * it is unreachable and the call has not run. The proxy also takes and returns the interfaces that only the
+   * deployment declares remote.
+   */
+  @SuppressWarnings("unchecked") // as above
+  public <T> T remote(Class<? super T> view, String name, Type... valueTypes) {
+    TypeModel model = model(view, true, valueTypes);
+    return (T) new InterfaceView(model, name, client.operationsOf(model, name), true).proxyOf(view);
+  }
+
+  /**
+   * As {@link #remote}, for a reference that has come in a value.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Object received(RefValue object, JavaType type, Type... valueTypes) {
+    TypeModel model = model(type.getRawClass(), true, valueTypes);
+    return new InterfaceView(model, object.name(), client.operationsOf(model, object, type), true)
+        .proxyOf(type.getRawClass());
+  }
+
+  private TypeModel model(Class<?> view, boolean isRemote, Type... valueTypes) {
+    return models.computeIfAbsent(List.of(view, isRemote, List.of(valueTypes)), key -> TypeModel.ofBlockingProxy(view,
+        client.received(), isRemote ? RemoteTypes::canBeRemote : RemoteTypes::isRemote, valueTypes));
   }
 
   @SuppressWarnings("unchecked") // int.class is a Class<Integer>

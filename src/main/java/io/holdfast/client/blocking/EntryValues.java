@@ -4,11 +4,14 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
@@ -20,6 +23,13 @@ import java.util.Optional;
 
 /** Converts the keys and values of a map as a typed proxy of its dict does. */
 final class EntryValues<K, V> {
+  private static final ReferenceScope FINDING = new ReferenceScope() {
+    @Override
+    public RefValue referenceOf(ReferenceHandler proxy) {
+      return Answer.of(proxy::presentReference);
+    }
+  };
+
   private final Class<K> keyType;
   private final Class<V> valueType;
   private final OperationModel putMany;
@@ -28,10 +38,10 @@ final class EntryValues<K, V> {
   private final OperationModel copy;
   private final StoredRecords records;
 
-  EntryValues(String name, Class<K> keyType, Class<V> valueType) {
+  EntryValues(ReferenceScope received, String name, Class<K> keyType, Class<V> valueType) {
     this.keyType = keyType;
     this.valueType = valueType;
-    TypeModel model = TypeModel.of(SharedDict.class, keyType, valueType);
+    TypeModel model = TypeModel.ofProxy(SharedDict.class, received, keyType, valueType);
     records = StoredRecords.of(model, name);
     putMany = model.operation("put_many");
     set = model.operation("set");
@@ -47,7 +57,8 @@ final class EntryValues<K, V> {
   /** Goes through a map, where a list or a record becomes a tuple, as a key must. */
   Value ofKey(Object key) {
     Object[] arguments = {Collections.singletonMap(keyType.cast(requireKey(key)), null), Optional.empty()};
-    return ((DictValue) putMany.arguments(arguments).value(0)).entries().keySet().iterator().next();
+    return ((DictValue) FINDING.apply(() -> putMany.arguments(arguments)).value(0)).entries().keySet().iterator()
+        .next();
   }
 
   private static Object requireKey(Object key) {
@@ -55,7 +66,7 @@ final class EntryValues<K, V> {
   }
 
   Value ofValue(Object value) {
-    return records.arguments(set, new Object[] {null, value}).value(1);
+    return FINDING.apply(() -> records.arguments(set, new Object[] {null, value})).value(1);
   }
 
   K key(Value stored) {

@@ -1,6 +1,7 @@
 package io.holdfast.client.blocking;
 
 import io.holdfast.client.BlockingClient;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
@@ -9,6 +10,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.plain.BlockingCode;
+import io.holdfast.model.reference.RmiErrors;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,8 +32,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Collectors;
 
-/** Implements an interface of a plain class by calling its shared object, and waiting for the answer. */
-record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations) implements InvocationHandler {
+/**
+ * Implements an interface of a plain class by calling its shared object, and waiting for the answer.
+ *
+ * @param isRemote whether its methods throw the {@code RemoteException} that they declare
+ */
+record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote)
+    implements BlockingClient.Wrapper {
   /** These only read a collection, but take a function or an array of the caller. So they run on a copy. */
   private static final Set<String> ON_COPY = Set.of("forEach", "spliterator", "toArray", "listIterator");
 
@@ -39,8 +46,8 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getDeclaringClass() == Object.class) {
       return switch (method.getName()) {
-        case "equals" -> proxy == arguments[0];
-        case "hashCode" -> System.identityHashCode(proxy);
+        case "equals" -> proxy == arguments[0] || operations.meansSameAs(arguments[0]);
+        case "hashCode" -> operations.hashOfName();
         default -> model.name() + " '" + name + "'";
       };
     }
@@ -73,6 +80,8 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
       return answer.result();
     } catch (Failed failed) {
       throw OwnExceptions.of(failed, method);
+    } catch (HoldfastException failure) {
+      throw isRemote ? RmiErrors.of(failure, method) : failure;
     }
   }
 

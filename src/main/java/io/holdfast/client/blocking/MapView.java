@@ -3,6 +3,7 @@ package io.holdfast.client.blocking;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
@@ -35,9 +36,9 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
   private final SharedDict<Value, V> typed; // changes nothing if the previous value does not fit the class
   private final SharedDict<Value, Value> raw;
 
-  MapView(SharedObjects objects, String name, Class<K> keyType, Class<V> valueType) {
+  MapView(SharedObjects objects, ReferenceScope received, String name, Class<K> keyType, Class<V> valueType) {
     this.objects = objects;
-    convert = new EntryValues<>(name, keyType, valueType);
+    convert = new EntryValues<>(received, name, keyType, valueType);
     typed = objects.dict(name, Value.class, valueType);
     raw = objects.dict(name);
   }

@@ -51,7 +51,7 @@ final class OfferedClass implements Offer {
   /** @throws IllegalArgumentException when the class cannot be offered; the message says what to change */
   OfferedClass(String name, Class<?> type, String... exposed) {
     this.name = name;
-    model = TypeModel.ofPlainClass(name, type, new PlainClass(type, null, Set.of(exposed)).withoutWaitsForCallers());
+    model = TypeModel.ofPlainClass(name, type, new PlainClass(type, null, Set.of(exposed)).forWorker());
     constructor = Options.ofPlainClass(name, type);
     threads = new CodeThreads("holdfast-" + name);
   }

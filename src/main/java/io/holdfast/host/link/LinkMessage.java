@@ -8,6 +8,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.Author;
+import io.holdfast.model.reference.PassedRights;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -89,6 +90,8 @@ final class LinkMessage {
   boolean isCopy;
   /** Of a call: {@link Call#author}. */
   Author author;
+  /** Of a call: {@link Call#rights}. */
+  PassedRights rights = PassedRights.UNCHECKED;
 
   private LinkMessage() {
   }
@@ -122,6 +125,9 @@ final class LinkMessage {
     if (author != null) {
       field(out, "by").raw('[').number(author.kind().ordinal()).raw(',').text(author.user()).raw(',')
           .text(author.name()).raw(']');
+    }
+    if (PassedRights.matterFor(call.arguments())) {
+      field(out, "may").value(made.rights().toValue());
     }
     CallFields.write(field(out, "call"), call, nowMs);
     return end(out);
@@ -236,6 +242,7 @@ final class LinkMessage {
               Objects.requireNonNull(in.nextTextValue()));
           in.nextToken();
         }
+        case "may" -> rights = PassedRights.read(ValueJson.read(in));
         case "session" -> fields.session = in.getText();
         case "origin" -> fields.origin = origin((ListValue) ValueJson.read(in));
         case "call" -> {

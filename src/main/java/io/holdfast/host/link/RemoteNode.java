@@ -279,6 +279,7 @@ public final class RemoteNode {
   NodeCall newCall(LinkMessage message) {
     NodeCall call = new NodeCall(this, message.id, message.call, message.confirms);
     call.madeBy(message.author);
+    call.passesWith(message.rights);
     if (message.isCopy) {
       call.mayBeCopy();
     }

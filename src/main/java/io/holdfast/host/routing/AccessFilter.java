@@ -19,17 +19,22 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.reference.PassedRights;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,6 +45,9 @@ import java.util.stream.Collectors;
  * else never come here: whoever has the shared key or runs in a JVM of the cluster is trusted. Thread-safe.
  */
 final class AccessFilter {
+  /** The most objects that one call of a user can pass as proxies. */
+  private static final int MOST_PASSED = 10_000;
+
   private final Router router;
   private final LocalObjects objects;
   private final ObjectService host;
@@ -58,8 +66,11 @@ final class AccessFilter {
       router.callHost(call, user, session);
       return;
     }
+    call.passesWith(rightsOf(user, session, call));
     // Not in pass(), because a planned call runs in a session that others share. A guard would change the object.
-    if (session != null && call.guard() == null && user.mayPutBack(call.target().name(), call.operation())) {
+    if (session != null && call.guard() == null && (user.mayPutBack(call.target().name(), call.operation())
+        || ReferenceNames.isBookkeeping(call.operation())
+            && (user.mayUse(call.target().name()) || session.hasMade(call.target().name())))) {
       router.call(call);
       return;
     }
@@ -83,6 +94,23 @@ final class AccessFilter {
       Future.all(later.stream().map(one -> mayMake(one, call, user, session)).toList())
           .onSuccess(all -> pass(call, user, session, router::call)).onFailure(e -> call.fail((HoldfastException) e));
     }
+  }
+
+  private PassedRights rightsOf(Principal user, Session session, Call call) {
+    ObjectVerticle local = objects.running(call.target().name());
+    if (!PassedRights.matterFor(call.arguments()) || local != null && !local.runtime().isOfPlainClass()) {
+      return PassedRights.NONE;
+    }
+    Map<String, Set<String>> operations = new HashMap<>();
+    for (int i = 0; i < call.arguments().size(); i++) {
+      References.in(call.arguments().value(i), reference -> {
+        if (operations.size() < MOST_PASSED) {
+          operations.computeIfAbsent(ReferenceNames.rootOf(reference.name()), name ->
+              session != null && session.hasMade(name) ? Set.of(Permission.ALL) : user.operationsOn(name));
+        }
+      });
+    }
+    return PassedRights.of(operations);
   }
 
   /** A batch over several objects may be made by whoever may make each of its calls, whatever their arguments. */
@@ -183,7 +211,7 @@ final class AccessFilter {
     }
     Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.callsOfBatch(call.arguments()).stream()
         .map(ObjectOperations.BatchCall::op).collect(Collectors.toCollection(LinkedHashSet::new)) : Set.of();
-    return ofBatch.isEmpty() ? Set.of(call.operation()) : ofBatch;
+    return ofBatch.isEmpty() ? Set.of(ReferenceNames.methodOf(call.operation())) : ofBatch;
   }
 
   private void passIfDetailsAllow(Call call, Principal user, Set<String> operations, Consumer<Call> next) {
@@ -205,7 +233,8 @@ final class AccessFilter {
   private void passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
       long incarnation, Consumer<Call> next) {
     for (String operation : operations) {
-      OperationModel declared = declared(CommonNames.mayMeanMethod(call.data()) ? model : null, operation);
+      OperationModel declared = ReferenceNames.childCalledBy(call.operation()) != null ? null // it may write
+          : declared(CommonNames.mayMeanMethod(call.data()) ? model : null, operation);
       boolean reads = call.guard() == null && declared != null && declared.reads(); // a guard changes the object
       // those of a batch have arguments of their own; a permission with an argument does not reach them
       String asked = declared == null || !operation.equals(call.operation()) ? operation

@@ -11,9 +11,11 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.reference.PassedRights;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.PoolHost;
+import io.holdfast.object.reference.ReferenceHost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -31,10 +33,12 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   private final Router router;
   private final Connections sessions;
   private final ClientInfo info;
+  private final ReferenceHost references;
   private volatile Session session;
   private volatile boolean left;
 
-  public CallingObject(ObjectVerticle object, Router router, Connections sessions) {
+  public CallingObject(ObjectVerticle object, Router router, Connections sessions, ReferenceHost references) {
+    this.references = references;
     this.router = router;
     this.sessions = sessions;
     info = new ClientInfo(object.runtime().type().name() + " " + object.runtime().name(), "java", "", false);
@@ -82,7 +86,13 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   @Override
   public void call(Call call) {
     session.called();
+    call.passesWith(PassedRights.NONE); // nobody remembers who has planned it
     router.call(call);
+  }
+
+  @Override
+  public ReferenceHost references() {
+    return references;
   }
 
   @Override

@@ -427,12 +427,13 @@ public final class ObjectService {
     });
   }
 
-  /** Drops anonymous objects that have not been called since that time. */
+  /** Drops the anonymous objects and children that have not been called since that time. */
   public void dropIdle(long sinceMs) {
     for (ObjectVerticle verticle : objects.running()) {
       if (verticle.runtime().name().startsWith(ANONYMOUS_PREFIX)) {
         verticle.dropIfIdle(sinceMs);
       }
+      verticle.dropIdleChildren(sinceMs);
     }
   }
 

@@ -31,6 +31,7 @@ import io.holdfast.model.call.Author;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
@@ -91,6 +92,9 @@ public final class Router implements Routes {
     } else if (who == Principal.TRUSTED) {
       call(call);
       return;
+    } else if (ChildCalls.include(call)) {
+      call(ChildCalls.atParent(call), who);
+      return;
     }
     audit.watch(call, who);
     noteAuthor(call, who);
@@ -105,6 +109,10 @@ public final class Router implements Routes {
 
   @Override
   public void call(Call call) {
+    if (ChildCalls.include(call)) {
+      call(ChildCalls.atParent(call));
+      return;
+    }
     audit.watch(call, Principal.TRUSTED);
     noteAuthor(call, Principal.TRUSTED);
     if (hasMisplacedKey(call)) {
@@ -230,6 +238,9 @@ public final class Router implements Routes {
   public boolean callHere(Call call) {
     if (closed) {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
+    } else if (ReferenceNames.childIn(call.target().name()) != null) {
+      call.fail(new Unavailable(call + " did not run: it has come through a host that cannot call children; upgrade "
+          + "all hosts to version 0.9 or later"));
     } else if (call.caller().repeatable() && changesNames(call) && directory.decides() && partitionOf(call) == 0) {
       callOnce(call, hostAlone);
     } else {

@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.model.reference.ProxyConversion;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.io.IOException;
@@ -36,6 +38,7 @@ import java.util.stream.Collectors;
  */
 final class BeanConversion implements Conversion {
   static final ObjectMapper MAPPER = BeanReading.addTo(BeanProperties.mapper());
+  private static final String BY_REFERENCE = ". To pass an object by reference, see docs/references.md";
   private static final ThreadLocal<Boolean> IS_ASKING_JACKSON = ThreadLocal.withInitial(() -> false);
 
   private final JavaType type;
@@ -62,7 +65,8 @@ final class BeanConversion implements Conversion {
     Class<?> raw = type.getRawClass();
     requireData(raw);
     if (!reads && Modifier.isAbstract(raw.getModifiers())) { // what is returned has a class of its own
-      return Conversion.of("any value", value -> value, JavaValues::toValue);
+      return Conversion.of("any value", value -> value, !RemoteTypes.canBeRemote(raw) ? JavaValues::toValue
+          : new ProxyConversion(type, false, JavaValues::toValue)::toValue);
     }
     BeanDescription written = MAPPER.getSerializationConfig().introspect(type);
     boolean annotated = written.getClassInfo().hasAnnotation(JsonSerialize.class);
@@ -123,7 +127,8 @@ final class BeanConversion implements Conversion {
     }
     if (!any && !written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be a value: it has no public "
-          + "getters or fields; make it a record, or add getters");
+          + "getters or fields; " + (type.isInterface() ? "if it is data, declare a record" : "make it a record, or "
+              + "add getters") + BY_REFERENCE);
     }
   }
 
@@ -149,7 +154,8 @@ final class BeanConversion implements Conversion {
 
   private static String whyNotMade(BeanDescription written) {
     if (written.getType().isAbstract()) {
-      return "it is abstract; declare a concrete class or a sealed interface of records, or add @JsonTypeInfo";
+      return "it is abstract; declare a concrete class or a sealed interface of records, or add @JsonTypeInfo"
+          + BY_REFERENCE;
     } else if (written.isNonStaticInnerClass()) {
       return "it is an inner class; make it static, or a record";
     } else if (!BeanReading.mayBeData(written.getBeanClass())) {

@@ -24,6 +24,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
@@ -74,7 +75,8 @@ final class BeanProperties extends NopAnnotationIntrospector {
   /** A component is written as in a record without annotations: an interface then says which class it holds. */
   private Conversion readableOr(Conversion onlyWritten, Annotated component) {
     try {
-      return conversion(component, component.getType(), Conversions.TypeUse.ANY);
+      return isOurs(component) ? new Conversions(Conversions.TypeUse.ANY).of(component.getType())
+          : conversion(component, component.getType(), Conversions.TypeUse.ANY);
     } catch (IllegalArgumentException neverRead) {
       return onlyWritten;
     }
@@ -91,7 +93,7 @@ final class BeanProperties extends NopAnnotationIntrospector {
   /** Null if the property is left to Jackson. */
   private Conversion conversion(Annotated property, JavaType type, Conversions.TypeUse use) {
     if (isOurs(property)) {
-      return new Conversions(use).of(type);
+      return new Conversions(use, each -> use == Conversions.TypeUse.ANY && RemoteTypes.isRemote(each)).of(type);
     }
     return formatsTimes && property instanceof AnnotatedMember && property.hasAnnotation(JsonFormat.class)
         && type.getRawClass().getPackageName().equals("java.time")

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.Wait;
+import io.holdfast.model.reference.ProxyConversion;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -67,12 +69,20 @@ public final class Conversions {
       OptionalDouble.class, Wait.class);
 
   private final TypeUse use;
+  private final Predicate<Class<?>> isReference;
   private final Map<JavaType, Conversion> found = new HashMap<>();
   private final List<AnnotatedRecord> annotated = new ArrayList<>();
   private boolean passesValuesOn;
+  private boolean hasReferences;
 
   public Conversions(TypeUse use) {
+    this(use, any -> false);
+  }
+
+  /** @param isReference which interfaces are read as proxies */
+  public Conversions(TypeUse use, Predicate<Class<?>> isReference) {
     this.use = use;
+    this.isReference = isReference;
   }
 
   /**
@@ -163,7 +173,16 @@ public final class Conversions {
       Conversion plain = raw.isRecord() ? record(type) : new SealedConversion(type, this);
       return isForState() ? ImmutableRecord.orPlain(type, plain) : plain;
     }
+    if (raw.isInterface() && isReference.test(raw)) {
+      hasReferences = true;
+      return new ProxyConversion(type, false, null);
+    }
     return BeanConversion.of(type, this, use.reads);
+  }
+
+  /** Returns true if one of the types so far can hold a proxy. */
+  public boolean hasReferences() {
+    return hasReferences;
   }
 
   boolean isForState() {

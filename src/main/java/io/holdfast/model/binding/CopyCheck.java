@@ -1,6 +1,7 @@
 package io.holdfast.model.binding;
 
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.value.Value;
 import io.vertx.core.buffer.Buffer;
 import java.lang.reflect.Method;
@@ -140,6 +141,11 @@ public final class CopyCheck {
     Class<?> type = was.getClass();
     if (was instanceof Value || was instanceof Buffer && is instanceof Buffer) {
       if (!was.equals(is)) {
+        differs(was, where);
+      }
+    } else if (ReferenceHandler.behind(was) != null && ReferenceHandler.behind(is) != null) {
+      if (!ReferenceHandler.behind(was).knownReference().name()
+          .equals(ReferenceHandler.behind(is).knownReference().name())) {
         differs(was, where);
       }
     } else if (type.isArray() && is.getClass().isArray()) {

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -30,9 +31,15 @@ public record MethodForm(Method method, String name, TypeBindings variables, Lis
    */
   public static MethodForm of(JavaType owner, Method method, Conversions arguments,
       Function<JavaType, Conversion> results) {
+    return of(owner, method, (parameter, variables) -> conversionOf(parameter, arguments, variables), results);
+  }
+
+  /** The same with a function that finds the conversion of each parameter. */
+  public static MethodForm of(JavaType owner, Method method, BiFunction<Parameter, TypeBindings, Conversion> arguments,
+      Function<JavaType, Conversion> results) {
     TypeBindings variables = supertype(owner, method.getDeclaringClass()).getBindings();
     return new MethodForm(method, Names.snakeCase(method.getName()), variables,
-        Stream.of(method.getParameters()).map(each -> conversionOf(each, arguments, variables)).toList(),
+        Stream.of(method.getParameters()).map(each -> arguments.apply(each, variables)).toList(),
         results.apply(resolve(owner, method, method.getGenericReturnType())));
   }
 

@@ -6,9 +6,11 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The types that an object uses but does not own as data. They are known by name, since most libraries are absent. */
-final class Dependencies {
+@ApiStatus.Internal
+public final class Dependencies {
   private static final Set<String> TYPES = Set.of(
       "org.slf4j.Logger", "java.util.logging.Logger", "java.lang.System$Logger", "org.apache.logging.log4j.Logger",
       "org.apache.commons.logging.Log", "org.jboss.logging.Logger",
@@ -38,7 +40,7 @@ final class Dependencies {
   private Dependencies() {
   }
 
-  static boolean include(Class<?> type) {
+  public static boolean include(Class<?> type) {
     List<Class<?>> all = supertypes(type).toList();
     return all.stream().noneMatch(each -> DATA.contains(each.getName()))
         && (Proxy.isProxyClass(type) || CLOSEABLE.contains(type) || all.stream().anyMatch(Dependencies::isListed));

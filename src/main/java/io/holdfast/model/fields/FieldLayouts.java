@@ -29,7 +29,7 @@ final class FieldLayouts {
 
   private final Class<?> root;
   private final Set<String> without;
-  private final ClassLoader loader;
+  final ClassLoader loader;
   private final Map<Class<?>, FieldLayout> byClass = new IdentityHashMap<>();
   private final Map<Object, String> constants = new IdentityHashMap<>();
   private final Set<Class<?>> searched = new HashSet<>(); // for constants

@@ -192,6 +192,8 @@ final class FieldReader {
         return supplied(made.at(given.value()), "what the factory had put into the field " + given.value());
       } else if (dict.get(STATIC) instanceof StringValue constant) {
         return supplied(layouts.constant(constant.value()), "the constant " + constant.value());
+      } else if (dict.get(StateKeys.PROXY) != null) {
+        return StoredProxies.read(dict, declared, layouts.loader);
       } else if (idIn(dict) != null) {
         return shared(idIn(dict), declared);
       }
@@ -409,8 +411,8 @@ final class FieldReader {
     for (Slot slot : layout.slots) {
       Set<String> names = new HashSet<>();
       Value value = storedField(stored, slot, names);
-      if (value != null && (slot.isStored || value instanceof DictValue reference
-          && (reference.get(GIVEN) != null || reference.get(STATIC) != null
+      if (value != null && (slot.isStored || slot.isDependency && StoredProxies.areIn(value)
+          || value instanceof DictValue reference && (reference.get(GIVEN) != null || reference.get(STATIC) != null
               || home == null && reference.get(SAME) != null))) {
         fields.put(slot, value);
         used.addAll(names);

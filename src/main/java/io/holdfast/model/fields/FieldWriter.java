@@ -36,6 +36,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.io.IOException;
 import java.lang.reflect.Array;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -170,6 +171,8 @@ final class FieldWriter {
       FieldLayout layout = layouts.of(object.getClass());
       if (layout instanceof Scalar scalar) {
         scalar(object, scalar, wanted, home != null);
+      } else if (layout instanceof Given && StoredProxies.include(object, made)) {
+        ValueJson.write(out, StoredProxies.write(object));
       } else if (home != null && home.object == object) {
         define(object, layout, declared, home, Maker.FACTORY);
       } else if (!refer(object, layout)) {
@@ -510,12 +513,15 @@ final class FieldWriter {
       throws IOException {
     Object value = slot.get(owner);
     boolean isScalar = value == null || slot.type.isPrimitive() || value instanceof String;
-    if (home != null ? !slot.isStored || !isScalar && comesFromFactory(value, home, slot)
-        : (!slot.isStored || !isScalar) && ofConstructors.supplies(owner, layout, slot, value)) {
+    boolean hasProxies = !isScalar && StoredProxies.areIn(slot, value, made);
+    if (!hasProxies && (home != null ? !slot.isStored || !isScalar && comesFromFactory(value, home, slot)
+        : (!slot.isStored || !isScalar) && ofConstructors.supplies(owner, layout, slot, value))) {
       return;
     }
     out.writeFieldName(slot.key);
-    if (home == null && ofConstructors.refersBack(slot, value)) {
+    if (hasProxies && !(value instanceof Proxy)) { // the factory's collection would count as a dependency
+      define(value, layouts.of(value.getClass()), slot.type, null, Maker.READER);
+    } else if (home == null && ofConstructors.refersBack(slot, value)) {
       reference(SAME, Value.of(idOf(value)));
     } else if (home == null && !isScalar && ofConstructors.suppliesRule(owner, layout, slot, value)) {
       progress.put(value, Progress.WRITTEN);

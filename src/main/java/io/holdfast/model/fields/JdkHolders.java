@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.fields.FieldLayout.Holding;
+import io.holdfast.model.reference.PropertyChanges;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -94,6 +95,11 @@ final class JdkHolders {
         json -> ((JsonObject) json).getMap(), map -> new JsonObject((Map) map), null, true), JsonObject.class);
     add(new Holding(JsonArray.class.getName(), declared -> TYPES.constructType(List.class),
         json -> ((JsonArray) json).getList(), list -> new JsonArray((List) list), null, true), JsonArray.class);
+    if (ModuleLayer.boot().findModule("java.desktop").isPresent()) {
+      BY_NAME.put(PropertyChanges.SUPPORT, new Holding(PropertyChanges.SUPPORT,
+          declared -> TYPES.constructType(Object[].class), PropertyChanges::partsOf, PropertyChanges::make,
+          PropertyChanges::fill, true));
+    }
     pair(AbstractMap.SimpleEntry.class.getName(), pair -> new AbstractMap.SimpleEntry<>(pair[0], pair[1]));
     pair(AbstractMap.SimpleImmutableEntry.class.getName(),
         pair -> new AbstractMap.SimpleImmutableEntry<>(pair[0], pair[1]));
@@ -129,7 +135,8 @@ final class JdkHolders {
 
   /** Returns null if the class is none of these. */
   static Holding of(Class<?> type) {
-    return type == Buffer.class ? BY_NAME.get(type.getName()) : BY_CLASS.get(type);
+    return type == Buffer.class || type.getName().equals(PropertyChanges.SUPPORT) ? BY_NAME.get(type.getName())
+        : BY_CLASS.get(type);
   }
 
   static Holding named(String name) {

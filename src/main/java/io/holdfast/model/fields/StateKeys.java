@@ -29,6 +29,9 @@ final class StateKeys {
   /** As {@link #VALUE}, for a scalar that may have keys of its own. */
   static final String DATA = "@data";
 
+  /** The interface of a proxy or listener, whose reference is its {@link #DATA}. */
+  static final String PROXY = "@proxy";
+
   private StateKeys() {
   }
 }

@@ -1,6 +1,8 @@
 package io.holdfast.model.plain;
 
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.BigIntValue;
 import io.holdfast.value.BoolValue;
@@ -62,6 +64,8 @@ public final class ArgumentFit {
       return rank;
     } else if (value == Value.none()) {
       return type.isPrimitive() ? NEVER : 0;
+    } else if (ReferenceNames.isListener(value)) {
+      return RemoteTypes.isListener(type) ? 0 : NEVER;
     } else if (OPEN.contains(type)) {
       return ANY;
     }

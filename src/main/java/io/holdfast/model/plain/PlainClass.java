@@ -7,6 +7,8 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.reference.ReferenceForms;
+import io.holdfast.model.reference.RemoteTypes;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -30,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +50,7 @@ public final class PlainClass {
 
   private final Class<?> type;
   private final Set<String> reading;
+  private final Set<Class<?>> remote;
   private final JavaType generic;
   private final boolean isSimple;
   private final BlockingCode blocking;
@@ -63,14 +67,24 @@ public final class PlainClass {
    * @throws IllegalArgumentException if no method with one of these names can be called
    */
   public PlainClass(Class<?> type, Object instance, Set<String> exposed) {
-    this(type, instance, exposed, null);
+    this(type, instance, exposed, Set.of());
   }
 
-  /** @param reading the Java names of the methods that only read; null for the rules of simple classes */
-  private PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<String> reading) {
-    this.type = type;
+  /** @param remote the interfaces that the deployment declares to travel by reference */
+  public PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<Class<?>> remote) {
+    this(TypeFactory.defaultInstance().constructType(type), instance, exposed, null, remote, null);
+  }
+
+  /**
+   * @param reading the Java names of the methods that only read; null for the rules of simple classes
+   * @param ofParent null unless the type is the interface of a child
+   */
+  private PlainClass(JavaType generic, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
+      BlockingCode ofParent) {
+    this.generic = generic;
+    this.remote = remote;
+    type = generic.getRawClass();
     this.reading = reading == null ? Set.of() : reading;
-    generic = TypeFactory.defaultInstance().constructType(type);
     List<Method> all = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
         .filter(each -> !StateModel.isOfForm(type, each))
@@ -78,9 +92,11 @@ public final class PlainClass {
         .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
     List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
     isSimple = reading == null && isSimple(declared, exposed);
-    blocking = new BlockingCode(type, isSimple);
+    blocking = ofParent != null ? ofParent : new BlockingCode(type, isSimple);
     items = isSimple ? null : new ItemTypes(generic, instance);
     (isSimple ? declared : withoutOverridden(all)).forEach(this::read);
+    leaveOut(this::spoilsRead, "it takes a reference, and may write although its overloads only read; rename it, or "
+        + "mark it @Operation(reads = true)");
     if (isSimple && declared.size() < all.size()) {
       withoutOverridden(all).forEach(each -> reasons.putIfAbsent(Signatures.of(each), "it is inherited from a class "
           + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
@@ -95,8 +111,18 @@ public final class PlainClass {
   }
 
   /** Reads a class of which nothing is guessed, so no class is simple. Throws as the constructor does. */
-  public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading) {
-    return new PlainClass(type, null, exposed, reading);
+  public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading, Set<Class<?>> remote) {
+    return new PlainClass(TypeFactory.defaultInstance().constructType(type), null, exposed, reading, remote, null);
+  }
+
+  /** Reads the interface of a child. It may share fields with its parent, so its methods run on the same threads. */
+  public PlainClass child(JavaType declared) {
+    return new PlainClass(declared, null, Set.of(), Set.of(), remote, blocking);
+  }
+
+  /** Whether objects of this type travel by reference. */
+  public boolean isRemote(Class<?> declared) {
+    return RemoteTypes.isRemote(declared) || remote.contains(declared);
   }
 
   /** By name, and overloads in an order that does not depend on the JVM. */
@@ -105,14 +131,26 @@ public final class PlainClass {
   }
 
   /** For a worker, which gets one call of an object at a time: nobody could end the wait of a {@code take}. */
-  public PlainClass withoutWaitsForCallers() {
-    List<PlainMethod> waiting = callable.stream().filter(each -> !isSimple && blocking.isSynchronizer()
-        && each.isInterruptible() && !List.of(each.form().method().getParameterTypes()).contains(TimeUnit.class))
-        .toList();
-    callable.removeAll(waiting);
-    waiting.forEach(each -> reasons.put(Signatures.of(each.form().method()), "it waits for another call, but a worker "
-        + "runs one at a time; share the object in a host, or call a method with a timeout"));
+  public PlainClass forWorker() {
+    leaveOut(each -> !isSimple && blocking.isSynchronizer() && each.isInterruptible()
+        && !List.of(each.form().method().getParameterTypes()).contains(TimeUnit.class), "it waits for another call, "
+        + "but a worker runs one at a time; share the object in a host, or call a method with a timeout");
+    leaveOut(PlainMethod::takesReferences, "a class in a worker takes no listeners or proxies; share the object in a "
+        + "host, or take a RefValue");
     return this;
+  }
+
+  private void leaveOut(Predicate<PlainMethod> which, String why) {
+    List<PlainMethod> unfit = callable.stream().filter(which).toList();
+    callable.removeAll(unfit);
+    unfit.forEach(each -> reasons.put(Signatures.of(each.form().method()), why));
+  }
+
+  /** Permissions know only the name of an operation. Users who may read could no longer call the other overloads. */
+  private boolean spoilsRead(PlainMethod method) {
+    return method.takesReferences() && !method.reads() && callable.stream()
+        .filter(each -> !each.takesReferences() && each.form().name().equals(method.form().name()))
+        .map(PlainMethod::reads).reduce(Boolean::logicalAnd).orElse(false);
   }
 
   public MethodList list() {
@@ -204,7 +242,10 @@ public final class PlainClass {
   private void read(Method method) {
     try {
       ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
-      MethodForm form = MethodForm.of(generic, method, arguments, any -> shape.writer());
+      Conversions parameters = isSimple ? arguments : new Conversions(Conversions.TypeUse.ANY, this::isRemote);
+      MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
+      boolean takesReferences = parameters.hasReferences()
+          || form.parameters().stream().anyMatch(each -> ReferenceForms.listenerOf(each) != null);
       if (!isSimple) {
         requireWorksRemotely(method);
       }
@@ -214,7 +255,7 @@ public final class PlainClass {
           handleOf(method, overridden), shape,
           overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
           BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple,
-          reading.contains(method.getName())));
+          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass())));
       reasons.put(Signatures.of(method), "");
     } catch (IllegalArgumentException unfit) {
       reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());

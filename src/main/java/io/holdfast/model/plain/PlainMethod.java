@@ -3,7 +3,9 @@ package io.holdfast.model.plain;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OnWorker;
+import io.holdfast.model.Operation;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -25,16 +27,19 @@ import org.jetbrains.annotations.ApiStatus;
  * @param overloads the parameter types by which callers name it: its own, and those of the methods that it overrides
  * @param isOfSimpleClass see the rules of this package
  * @param isSaidToRead whether its deployment says that it changes nothing
+ * @param takesReferences whether a parameter is a listener, or can hold a proxy
+ * @param returnsReference whether its result is declared as a remote interface
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
     BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass,
-    boolean isSaidToRead) {
+    boolean isSaidToRead, boolean takesReferences, boolean returnsReference) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 
   /** Runs the method, and returns its result or a Future of it. Streams are read on the method's own thread. */
-  public Object run(MethodHandle spread, Object target, Object[] arguments, String overload) throws Throwable {
+  public Object run(MethodHandle spread, Object target, Object[] arguments, String overload, ReferenceScope scope)
+      throws Throwable {
     Value before = mayFillArray ? arraysIn(arguments) : null;
     Object result = (Object) spread.invokeExact(target, arguments);
     if (before != null && !before.equals(arraysIn(arguments))) {
@@ -43,17 +48,23 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
       throw new Failed("TypeError", why, List.of(why, arraysIn(arguments)), "");
     }
     if (shape.future() == null) {
-      return unwrap(target, result, overload);
+      return unwrap(target, result, overload, scope);
     }
     Future<?> later = result instanceof CompletionStage<?> stage ? Future.fromCompletionStage(stage)
         : (Future<?>) result;
     // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
     return later == null || shape.item() == null && !shape.takesProxy() ? later
-        : later.map(awaited -> unwrap(target, awaited, overload));
+        : later.map(awaited -> unwrap(target, awaited, overload, scope));
+  }
+
+  /** Whether it changes nothing. */
+  public boolean reads() {
+    Operation declared = form.method().getAnnotation(Operation.class);
+    return isSaidToRead || (declared != null ? declared.reads() : isKnownToRead());
   }
 
   /** Nobody can mark the JDK's methods, and the dashboard shows only what it knows to be a read. */
-  public boolean isKnownToRead() {
+  private boolean isKnownToRead() {
     Class<?> owner = form.method().getDeclaringClass();
     return !isOfSimpleClass && owner.getName().startsWith("java.util.")
         && (owner.getPackageName().endsWith(".atomic") ? form.name().matches("get|sum")
@@ -86,12 +97,13 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
         .map(JavaValues::toValue).toList());
   }
 
-  private Object unwrap(Object target, Object result, String overload) {
+  private Object unwrap(Object target, Object result, String overload, ReferenceScope scope) {
     if (result != null && shape.item() != null) {
-      return ResultShape.collect(form.name(), result, form.result());
-    } else if (result != target || isImmutable(target)) {
+      return ResultShape.collect(form.name(), result, item -> scope.apply(() -> form.result().toValue(item)));
+    } else if (result != target || isImmutable(target) || returnsReference && !shape.takesProxy()) {
       return result;
-    } else if (!isOfSimpleClass || overload != null && overload.endsWith(Signatures.FLUENT)) {
+    } else if (!isOfSimpleClass || returnsReference && scope != ReferenceScope.NONE
+        || overload != null && overload.endsWith(Signatures.FLUENT)) {
       return itself(overload);
     }
     try {

@@ -81,11 +81,11 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
   }
 
   /** Reads a stream, an iterator or an enumeration to its end, and closes a stream. */
-  static Value collect(String operation, Object sequence, Conversion item) {
+  static Value collect(String operation, Object sequence, Function<Object, Value> item) {
     List<Value> items = new ArrayList<>();
     long[] bytes = {0};
     Consumer<Object> add = each -> {
-      Value value = item.toValue(each);
+      Value value = item.apply(each);
       bytes[0] += Weight.of(value, MOST_BYTES + 1);
       if (bytes[0] > MOST_BYTES) {
         throw new Failed("OverflowError", operation + " has run, but its items take more than " + MOST_BYTES

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.instance.InstanceState.Look;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -60,6 +61,8 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
 
   @Override
   protected void begins() {
+    super.begins();
+    state.scope = references.scopeOfState();
     lacksState = kept != null;
     if (kept == null) {
       commit(new StateBecame(state.version(), first)); // a later version of the class may start with another
@@ -81,7 +84,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
       return null;
     }
     try {
-      state.take(kept.version(), kept.state());
+      state.scope.apply(() -> state.take(kept.version(), kept.state()));
     } catch (HoldfastException unfit) {
       host().stateIsUnfit(unfit.getMessage());
       return new Unavailable("'" + objectName() + "' cannot be used at this host: " + unfit.getMessage());
@@ -115,8 +118,8 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   }
 
   @Override
-  Callable<Object> step(OperationModel operation, Arguments arguments) {
-    Callable<Object> run = super.step(operation, arguments);
+  Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
+    Callable<Object> run = super.step(operation, target, arguments, scope);
     InstanceState own = state;
     if (own == null) {
       return run;
@@ -155,6 +158,9 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     }
     Look found = state.ofWorker == null ? state.look() : state.ofWorker;
     state.ofWorker = null;
+    if (found.refused() != null) {
+      references.takeBack();
+    }
     if (found.lost() != null) {
       stateIsLost(found.lost());
     }

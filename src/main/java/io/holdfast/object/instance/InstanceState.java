@@ -2,6 +2,7 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
 import java.util.Set;
 
@@ -19,6 +20,8 @@ abstract sealed class InstanceState permits FormState, FieldState {
 
   /** What a worker has read. The object takes it with the call's result. */
   Look ofWorker;
+  /** Gives the instance its proxies and listeners back. */
+  ReferenceScope scope = ReferenceScope.NONE;
 
   abstract long version();
 
@@ -54,6 +57,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
   }
 
   final Look look() {
+    return scope.apply(this::lookInScope);
+  }
+
+  private Look lookInScope() {
     try {
       return new Look(changed(), null, null);
     } catch (HoldfastException unkept) {

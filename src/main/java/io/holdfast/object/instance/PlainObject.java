@@ -7,18 +7,27 @@ import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.MethodThreads;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.UserObject;
+import io.holdfast.object.reference.InstanceReferences;
+import io.holdfast.object.reference.InstanceReferences.ChildRule;
+import io.holdfast.object.reference.ReferenceOwner;
 import io.holdfast.system.OwnThreads;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +47,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
   boolean onWorker; // its class or its deployment says so
   private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
+  InstanceReferences references; // null while there is no instance here
 
   PlainObject(Object instance) {
     this.instance = instance;
@@ -54,7 +64,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
   }
 
   /** From now on its methods run on this instance and this thread, whatever they seem to do. */
-  final void adopt(Object next, MethodThread thread) {
+  final void adopt(Object next, MethodThread thread, InstanceReferences its) {
+    references = its;
     instance = next;
     declared = thread;
     onWorker = thread == MethodThread.WORKER;
@@ -78,13 +89,16 @@ public abstract class PlainObject<F> extends UserObject<F> {
       return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks)
           .compose(known -> performLater(operation, arguments, call));
     }
+    Object target = references == null ? instance : references.begin(call, operation);
+    ReferenceScope scope = references == null ? ReferenceScope.NONE : references.scopeOf(call);
     return switch (thread) {
       case EVENT_LOOP -> {
-        Object result = operation.run(instance, arguments);
+        Object result = operation.run(target, arguments, scope);
         yield result instanceof Future<?> later ? afterCallbacks(later) : result;
       }
-      case WORKER -> resultOf(operation, host.runOnWorker(inContext(step(operation, arguments))));
-      case OWN -> resultOf(operation, ownThreads().run(call, method, inContext(step(operation, arguments))));
+      case WORKER -> resultOf(operation, host.runOnWorker(inContext(step(operation, target, arguments, scope))));
+      case OWN -> resultOf(operation,
+          ownThreads().run(call, method, inContext(step(operation, target, arguments, scope))));
     };
   }
 
@@ -165,11 +179,10 @@ public abstract class PlainObject<F> extends UserObject<F> {
   }
 
   /** Returns the work that a worker thread does for the operation. */
-  Callable<Object> step(OperationModel operation, Arguments arguments) {
-    Object target = instance;
+  Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
     return () -> {
       try {
-        return operation.run(target, arguments);
+        return operation.run(target, arguments, scope);
       } catch (Exception | Error e) {
         throw e;
       } catch (Throwable e) {
@@ -183,8 +196,89 @@ public abstract class PlainObject<F> extends UserObject<F> {
     return later -> later.map(value -> value);
   }
 
+  // ---------------------------------------------------------------- references
+
+  @Override
+  protected void begins() {
+    references = newReferences(ownModel(), () -> instance, isDurable() ? ChildRule.COPY : ChildRule.SHARE,
+        instance instanceof StateForm);
+  }
+
+  /** @param hasState whether the changes of a call can be taken back */
+  final InstanceReferences newReferences(TypeModel model, Supplier<Object> its, ChildRule rule, boolean hasState) {
+    RefValue reference = ownReference();
+    return new InstanceReferences(new ReferenceOwner() {
+      @Override
+      public ObjectEnvironment host() {
+        return PlainObject.this.host();
+      }
+
+      @Override
+      public RefValue reference() {
+        return reference;
+      }
+
+      @Override
+      public boolean isInCall() {
+        return hasState && awaitsOperation();
+      }
+
+      @Override
+      public void afterTurns(Runnable body) {
+        nextTurn(body);
+      }
+
+      @Override
+      public Future<Void> durable() {
+        return whyEnded() == null ? lastKept() : Future.failedFuture(whyEnded());
+      }
+    }, model, its, rule);
+  }
+
+  @Override
+  protected void prepare(Call call) {
+    Future<?> room = references == null ? null : references.makeRoomFor(call);
+    if (room != null) {
+      throw holdUntil(room);
+    }
+  }
+
+  @Override
+  protected boolean answersBesideTurns(Call call) {
+    return references != null && references.answers(call);
+  }
+
+  @Override
+  protected OperationModel ofHost(Call call) {
+    return references == null ? null : references.operationOf(call);
+  }
+
+  @Override
+  protected Value valueOf(Call call, OperationModel operation, Object result) {
+    return references == null ? super.valueOf(call, operation, result) : references.resultOf(call, operation, result);
+  }
+
+  @Override
+  protected void describe(BiConsumer<String, Value> details) {
+    if (references != null) {
+      references.describe(details);
+    }
+  }
+
+  /** Ends the children that have not been called since that time. */
+  public final void dropIdleChildren(long sinceMs) {
+    if (references != null) {
+      references.dropIdleChildren(sinceMs);
+    }
+  }
+
+  // ---------------------------------------------------------------- its end
+
   @Override
   protected void closed() {
+    if (references != null) {
+      references.end(whyEnded());
+    }
     if (instance instanceof AutoCloseable) {
       host().runOnWorker(Executors.callable(() -> close(objectName(), instance)));
     }

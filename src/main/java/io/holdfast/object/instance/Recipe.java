@@ -16,10 +16,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param exposed the Java names of the methods to expose; empty for all
  * @param reading the Java names of the methods that change nothing
  * @param without the fields that are not stored
+ * @param remote further interfaces that travel by reference
  */
 @ApiStatus.Internal
 public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean storesFields, Set<String> exposed,
-    Set<String> reading, Set<String> without) {
+    Set<String> reading, Set<String> without, Set<Class<?>> remote) {
 
   /**
    * What a class makes of a stored state.

@@ -13,6 +13,7 @@ import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.instance.Recipes.Deployed;
+import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -60,10 +61,11 @@ public final class StandingInstance extends DescribedInstance {
     private final Promise<Void> begun = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
     private ObjectDeployment contexts;
+    private InstanceReferences references;
     private volatile Object instance; // null until the factory has returned
     private Promise<Object> running; // the answer of a call that is awaited; null for none
     private volatile boolean isLeaving;
-    private boolean isAbandoned; // it has not finished that call in time
+    private volatile boolean isAbandoned; // nothing of its last call is stored
 
     Life(Deployed deployed) {
       this.deployed = deployed;
@@ -149,6 +151,9 @@ public final class StandingInstance extends DescribedInstance {
     Life own = new Life(deployed);
     life = own;
     own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext());
+    boolean hasState = deployed.recipe.hasState();
+    own.references = newReferences(deployed.type.model(), () -> own.instance,
+        hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
     StateBecame stored = kept;
     Future<?> earlier = Future.join(deployed.closed, lastClosed);
     lastClosed = own.closed.future();
@@ -168,8 +173,12 @@ public final class StandingInstance extends DescribedInstance {
   private static Made make(Life own, StateBecame stored) {
     own.instance = own.deployed.recipe.newInstance();
     InstanceState state = own.deployed.recipe.stateOf(own.instance);
-    return new Made(state, state == null ? null : stored == null ? state.first()
-        : state.take(stored.version(), stored.state()));
+    if (state == null) {
+      return new Made(null, null);
+    }
+    state.scope = own.references.scopeOfState();
+    return new Made(state,
+        state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state())));
   }
 
   private void made(Life own, AsyncResult<Made> made) {
@@ -182,7 +191,8 @@ public final class StandingInstance extends DescribedInstance {
     } else {
       state = made.result().state;
       unstored = made.result().toStore;
-      adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER);
+      adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
+          own.references);
       become(own.deployed.type.model(), own.contexts.methods());
       own.deployed.failed(null);
       failures = 0;
@@ -265,7 +275,7 @@ public final class StandingInstance extends DescribedInstance {
       life = null;
       state = null;
       unstored = null;
-      adopt(null, null);
+      adopt(null, null, null);
       become(null, null);
       follow();
       tellCalls();
@@ -273,6 +283,7 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private void dispose(Life own) {
+    own.references.end(whyEnded());
     String name = objectName();
     Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
       PlainObject.close(name, own.instance);
@@ -316,6 +327,7 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected void prepare(Call call) {
     if (life != null && life.serves() || !needsClass(call)) {
+      super.prepare(call);
       return;
     }
     long nowMs = host().clock().nowMs();
@@ -371,6 +383,10 @@ public final class StandingInstance extends DescribedInstance {
     Life own = life;
     Object result = state == null && !operation.reads() && isDurable() && running().caller().repeatable()
         ? performOnce(own, operation, arguments) : super.perform(operation, arguments);
+    if (state != null && operation.plain().returnsReference()) {
+      result = result instanceof Future<?> later ? later.map(awaited -> withoutChild(own, operation, awaited))
+          : withoutChild(own, operation, result);
+    }
     if (!(result instanceof Future<?> later) || later.isComplete()) {
       return result;
     }
@@ -378,6 +394,16 @@ public final class StandingInstance extends DescribedInstance {
     own.running = answer;
     later.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     return answer.future();
+  }
+
+  private static Object withoutChild(Life own, OperationModel operation, Object result) {
+    String refusal = own.references.refusalOf(operation.plain(), result);
+    if (refusal != null) {
+      own.isAbandoned = true;
+      own.isLeaving = true;
+      throw new Failed("TypeError", "the call ran, but its changes were taken back: " + refusal);
+    }
+    return result;
   }
 
   /** All effects of a singleton are outside the log. So the log first notes that a repeat must not run it again. */
@@ -399,6 +425,10 @@ public final class StandingInstance extends DescribedInstance {
     } else if (!operation.reads()) {
       running().markFacts();
     }
+    if (own.isAbandoned) { // so that no event of the call leaves
+      references = null;
+      own.references.end(whyEnded());
+    }
     if (own.isLeaving) {
       host().run(() -> close(own)); // the result is read first, and may be a part of the instance
     }
@@ -419,6 +449,7 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected void describe(BiConsumer<String, Value> details) {
     Deployed deployed = recipes.find(objectName());
+    super.describe(details);
     details.accept(KIND, Value.of(deployed == null ? "nothing" : deployed.recipe.kind()));
     details.accept("node", life != null && life.serves() ? Value.of(node()) : Value.none());
     if (state != null && !state.leftOut().isEmpty()) {

@@ -41,7 +41,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class SharedMethodsTest extends WithHost {
       return "two";
     }
 
-    public String print(Runnable listener) {
+    public String print(Thread listener) {
       return "listener";
     }
 
@@ -147,7 +147,7 @@ class SharedMethodsTest extends WithHost {
 
     String read(String title) throws NoSuchBook;
 
-    void onChange(Consumer<String> listener);
+    void onChange(Predicate<String> listener);
 
     int drop();
   }
@@ -183,8 +183,8 @@ class SharedMethodsTest extends WithHost {
     }
 
     @Override
-    public void onChange(Consumer<String> listener) {
-      titles.forEach(listener);
+    public void onChange(Predicate<String> listener) {
+      titles.removeIf(listener);
     }
 
     @Override
@@ -233,13 +233,13 @@ class SharedMethodsTest extends WithHost {
     assertThatThrownBy(() -> call(name, "pair", "a", "b"))
         .hasMessageContaining("equally well: pair(Object,String), pair(String,Object).");
     assertThatThrownBy(() -> call(name, "print", 1, 2, 3)).hasMessageContaining("no overload for (int, int, int)")
-        .hasMessageContaining("print(int,int)").hasMessageContaining("print(Runnable) is not shared");
+        .hasMessageContaining("print(int,int)").hasMessageContaining("print(Thread) is not shared");
 
     PrinterView view = objects.existing(PrinterView.class, name);
     assertThat(Stream.of(view.print(7L), view.print('x'), view.print((Object) 7), view.pair("a", "b"))
         .map(Await::await)).containsExactly("long", "char", "Object", "second");
     assertThatThrownBy(() -> await(objects.call(name, "print", Arguments.positional(Value.none())
-        .forOverload("Runnable")))).isInstanceOf(NoSuchOperation.class);
+        .forOverload("Thread")))).isInstanceOf(NoSuchOperation.class);
   }
 
   @ParameterizedTest
@@ -258,11 +258,11 @@ class SharedMethodsTest extends WithHost {
     assertThatThrownBy(() -> await(view.drop())).isInstanceOf(BadArguments.class).hasMessageContaining("'drop_'");
     assertThat(shelf.drop()).as("the streams that were closed").isEqualTo(2);
 
-    String why = "on_change(java.util.function.Consumer) is not shared: parameter 'listener'";
+    String why = "on_change(java.util.function.Predicate) is not shared: parameter 'listener'";
     assertThatThrownBy(() -> shelf.onChange(null)).isInstanceOf(NoSuchOperation.class).hasMessageContaining(why);
     assertThatThrownBy(() -> call(name, "on_change", 1)).isInstanceOf(NoSuchOperation.class).hasMessageContaining(why);
     assertThat(((Map<?, ?>) detail(name, "left_out")).keySet())
-        .isEqualTo(Set.of("on_change(java.util.function.Consumer)"));
+        .isEqualTo(Set.of("on_change(java.util.function.Predicate)"));
   }
 
   @ParameterizedTest

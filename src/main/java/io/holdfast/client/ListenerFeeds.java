@@ -1,0 +1,80 @@
+package io.holdfast.client;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.reference.ListenerType;
+import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.model.reference.ReferenceScope;
+import io.vertx.core.Handler;
+import io.vertx.core.internal.ContextInternal;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The listeners of one client, by the objects that have them. Its monitor guards all of them. */
+final class ListenerFeeds {
+  private static final Logger log = LoggerFactory.getLogger(ListenerFeeds.class);
+
+  final CallMaker calls;
+  private final Map<String, ListenerFeed> byObject = new HashMap<>();
+  private long lastId;
+  private volatile boolean isClosed;
+  private volatile Handler<ListenerNotice> handler;
+
+  ListenerFeeds(CallMaker calls) {
+    this.calls = calls;
+  }
+
+  /**
+   * Registers a listener that is about to be passed to this object or child.
+   *
+   * @param context on which it runs; null for a thread that may block
+   */
+  ListenerFeed.Passing pass(String object, Object listener, JavaType type, ContextInternal context,
+      ReferenceScope scope) {
+    ListenerFeed feed;
+    ListenerFeed.Passing passing;
+    boolean isNew;
+    synchronized (this) {
+      String root = ReferenceNames.rootOf(object);
+      isNew = !byObject.containsKey(root);
+      feed = byObject.computeIfAbsent(root, first -> new ListenerFeed(this, root));
+      passing = feed.pass(new LocalListener.Key(listener, type.getRawClass()),
+          key -> new LocalListener(key, ++lastId, ListenerType.of(type), context, scope));
+    }
+    if (isNew) {
+      feed.poll();
+    }
+    return passing;
+  }
+
+  synchronized void remove(String object) {
+    byObject.remove(object);
+  }
+
+  void onNotice(Handler<ListenerNotice> next) {
+    handler = next;
+  }
+
+  void tell(ListenerNotice notice) {
+    Handler<ListenerNotice> own = handler;
+    if (own == null) {
+      log.warn("a listener of '{}' has {}: {}. To react to this, call objects.onListenerNotice()", notice.object(),
+          notice.kind() == ListenerNotice.Kind.ENDED ? "ended" : "missed events", notice.reason());
+      return;
+    }
+    try {
+      own.handle(notice);
+    } catch (Exception | Error e) { // Future.await throws checked exceptions, too
+      log.error("the handler of onListenerNotice has failed", e);
+    }
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  void close() {
+    isClosed = true;
+  }
+}

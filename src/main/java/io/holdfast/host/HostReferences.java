@@ -1,0 +1,59 @@
+package io.holdfast.host;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.object.reference.ReferenceHost;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+
+/** Lets the plain objects of a host use references. Their proxies share one client, which opens with the first. */
+final class HostReferences implements ReferenceHost {
+  private static final long CALL_MS = 30_000;
+  private static final Optional<ProxySource> SOURCE =
+      ServiceLoader.load(ProxySource.class, ProxySource.class.getClassLoader()).findFirst();
+
+  private final Host host;
+  private final Supplier<String> ids;
+  private ReferenceScope client; // guarded by this
+
+  HostReferences(Host host, Supplier<String> ids) {
+    this.host = host;
+    this.ids = ids;
+  }
+
+  @Override
+  public Object proxy(RefValue reference, JavaType type) {
+    return client().resolve(reference, type);
+  }
+
+  private synchronized ReferenceScope client() {
+    if (client == null) {
+      client = SOURCE.orElseThrow(() -> new Unavailable("this host cannot make proxies, because its jar lacks "
+          + "Holdfast's META-INF/services; keep those files when you merge jars")).connect(host);
+    }
+    return client;
+  }
+
+  @Override
+  public String newId() {
+    return ids.get();
+  }
+
+  @Override
+  public Future<Value> call(RefValue object, String operation, Arguments arguments) {
+    PromisedCall call = new PromisedCall(new CallData(new CallTarget(object.name(), object.incarnation()), operation,
+        arguments, Caller.anonymous(), host.clock().nowMs() + CALL_MS, null, null));
+    host.router().call(call);
+    return call.answer();
+  }
+}

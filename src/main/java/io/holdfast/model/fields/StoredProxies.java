@@ -1,0 +1,69 @@
+package io.holdfast.model.fields;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Proxies and listeners in a state. Those that the factory has made are {@link Dependencies} instead. */
+final class StoredProxies {
+  /** No class has this name, so a host that knows no stored proxies refuses the state. */
+  private static final String MARK = "proxy of version 0.9";
+
+  private StoredProxies() {
+  }
+
+  /** @param made null if the object is in a constant */
+  static boolean include(Object object, FactoryObjects made) {
+    ReferenceHandler proxy = ReferenceHandler.behind(object);
+    return proxy != null && proxy.storedType() != null && (made == null || made.pathOf(object) == null);
+  }
+
+  /** Whether a field is stored for the proxies in it. The declaration of a built-in type would leave it out. */
+  static boolean areIn(Slot slot, Object value, FactoryObjects made) {
+    if (!slot.isDependency) {
+      return slot.isStored && include(value, made);
+    }
+    Collection<?> items = value instanceof Object[] array ? Arrays.asList(array)
+        : value == null || !FieldLayouts.isOfJdk(value.getClass()) || value instanceof Proxy ? List.of()
+        : value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> all ? all : List.of();
+    return include(value, made) || items.stream().anyMatch(each -> include(each, made));
+  }
+
+  static boolean areIn(Value stored) {
+    return stored instanceof ListValue list ? list.items().stream().anyMatch(StoredProxies::areIn)
+        : stored instanceof DictValue dict && (dict.get(StateKeys.PROXY) != null
+            || dict.entries().values().stream().anyMatch(StoredProxies::areIn));
+  }
+
+  static Value write(Object object) {
+    ReferenceHandler proxy = ReferenceHandler.behind(object);
+    return DictValue.of(StateKeys.CLASS, MARK, StateKeys.PROXY, proxy.storedType().toCanonical(), StateKeys.DATA,
+        proxy.knownReference());
+  }
+
+  static Object read(DictValue stored, JavaType declared, ClassLoader loader) {
+    String name = ((StringValue) stored.get(StateKeys.PROXY)).value();
+    JavaType type;
+    try {
+      type = TypeFactory.defaultInstance().withClassLoader(loader).constructFromCanonical(name);
+    } catch (IllegalArgumentException renamed) {
+      if (!declared.isInterface()) {
+        throw new UnfitField("has stored a proxy of " + name + ", and there is no such interface; add it again");
+      }
+      type = declared;
+    }
+    return ReferenceScope.current().resolve((RefValue) stored.get(StateKeys.DATA), type);
+  }
+}

@@ -1,0 +1,75 @@
+package io.holdfast.object.reference;
+
+import io.holdfast.model.Arguments;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides when an instance is searched for ended listeners. On the object's context, except for {@link #sweep}. */
+final class EndedListeners {
+  /** The search is a call, so that it has the turn and the thread of the methods, and its result is stored. */
+  static final String OPERATION = "$sweep";
+  private static final Logger log = LoggerFactory.getLogger(EndedListeners.class);
+  private static final long LEAST_PAUSE_MS = 50;
+  private static final long RETRY_MS = 2_000;
+  /** Keeps the searches of a large instance to a few percent of its time. */
+  private static final int VISITS_PER_MS = 100;
+  /** A field for one listener keeps an ended one without harm. */
+  private static final int WORTH_A_WARNING = 100;
+
+  private final ReferenceOwner owner;
+  private List<Mailbox> unswept = new ArrayList<>();
+  private boolean isPlanned;
+  private boolean isStopped;
+  private volatile boolean hasWarned;
+  private volatile int visits;
+  private volatile int remaining;
+
+  EndedListeners(ReferenceOwner owner) {
+    this.owner = owner;
+  }
+
+  void add(Mailbox ended) {
+    unswept.add(ended);
+    plan(LEAST_PAUSE_MS);
+  }
+
+  private void plan(long pauseMs) {
+    if (!isPlanned && !isStopped && !unswept.isEmpty()) {
+      isPlanned = true;
+      owner.host().clock().after(pauseMs + visits / VISITS_PER_MS, this::callSweep);
+    }
+  }
+
+  private void callSweep() {
+    List<Mailbox> these = unswept;
+    unswept = new ArrayList<>();
+    owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
+      isPlanned = false;
+      these.forEach(done.succeeded() ? each -> each.isSwept = true : unswept::add);
+      plan(done.succeeded() ? LEAST_PAUSE_MS : RETRY_MS);
+    }));
+  }
+
+  void sweep(List<Object> roots) {
+    ListenerSweep sweep = new ListenerSweep(roots);
+    visits = sweep.visits();
+    remaining = sweep.remaining().values().stream().mapToInt(Integer::intValue).sum();
+    if (remaining >= WORTH_A_WARNING && !hasWarned) {
+      hasWarned = true;
+      log.warn("'{}' keeps listeners whose clients have gone: {}. Keep listeners directly in a collection or map of "
+          + "the JDK, or remove those for which SharedVerticle.hasEnded is true", owner.reference().name(),
+          sweep.remaining());
+    }
+  }
+
+  /** How many the latest search had to leave. */
+  int remaining() {
+    return remaining;
+  }
+
+  void stop() {
+    isStopped = true;
+  }
+}

@@ -1,0 +1,114 @@
+package io.holdfast.object.reference;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.model.Call;
+import io.holdfast.object.Clock;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.Value;
+import java.util.List;
+
+/** The mailbox of a client, which asks for its events with {@value ReferenceNames#EVENTS}. */
+final class PolledMailbox extends Mailbox {
+  /** A poll is answered after this time at the latest, and learns which listeners the instance still has. */
+  private static final long WAIT_MS = 20_000;
+  /** It learns that earlier when the instance has let go of so many. */
+  private static final int MANY_RELEASED = 1_000;
+
+  private int released; // since the client was told
+  // on the object's context
+  private Value stream; // tells this mailbox from those of other instances and sessions; null until the first poll
+  private Call poll; // null unless one waits
+  private long next;
+  private long listDueMs;
+  private Clock.Timer timer; // null unless one runs
+
+  PolledMailbox(ListenerTable listeners, String client) {
+    super(listeners, client);
+  }
+
+  /** On the object's context. */
+  void poll(Call call, Value itsStream, long itsNext) {
+    if (poll != null) { // of a connection that has broken
+      take().fail(new Cancelled("a later poll of this session has replaced this one"));
+    }
+    stream = stream == null ? Value.of(owner.services().newId()) : stream;
+    if (stream.equals(itsStream)) {
+      next = Math.max(next, itsNext);
+    } else {
+      listDueMs = owner.host().clock().nowMs();
+    }
+    synchronized (listeners) {
+      confirm(next);
+    }
+    poll = call;
+    deliver();
+    if (poll == call) {
+      call.onCancel(() -> owner.host().run(() -> {
+        if (poll == call) {
+          take().fail(new Cancelled(call + " was cancelled"));
+        }
+      }));
+    }
+  }
+
+  private Call take() {
+    Call taken = poll;
+    poll = null;
+    return taken;
+  }
+
+  @Override
+  void deliver() {
+    if (poll == null) {
+      return;
+    }
+    long nowMs = owner.host().clock().nowMs();
+    List<PendingEvent> batch;
+    Value held = Value.none();
+    synchronized (listeners) {
+      batch = batch(Integer.MAX_VALUE);
+      if (nowMs >= listDueMs || released >= MANY_RELEASED) {
+        super.prune();
+        released = 0;
+        listDueMs = nowMs + WAIT_MS;
+        held = Value.list(registered.keySet().stream().map(IntValue::of).toList());
+      }
+    }
+    if (!batch.isEmpty() || held != Value.none()) {
+      take().succeed(DictValue.of("stream", stream, "next",
+          batch.isEmpty() ? next : batch.get(batch.size() - 1).number() + 1, "events", written(batch), "held", held));
+    } else if (timer == null) {
+      timer = owner.host().clock().after(listDueMs - nowMs, () -> {
+        timer = null;
+        deliver();
+      });
+    }
+  }
+
+  private static Value written(List<PendingEvent> batch) {
+    return Value.list(batch.stream().map(each -> Value.list(each.listener().id, each.method(), each.arguments()))
+        .toList());
+  }
+
+  @Override
+  int prune() {
+    int gone = super.prune();
+    released += gone;
+    if (gone > 0 && released >= MANY_RELEASED) {
+      owner.host().run(this::deliver);
+    }
+    return gone;
+  }
+
+  @Override
+  void ended(HoldfastException why) {
+    if (timer != null) {
+      timer.stop();
+    }
+    if (poll != null) {
+      take().fail(why);
+    }
+  }
+}

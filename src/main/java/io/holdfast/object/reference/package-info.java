@@ -1,0 +1,18 @@
+/**
+ * The children and listeners of a plain object. Start at {@code InstanceReferences}, which lives as long as one
+ * instance of the user's class. Nothing here is stored, except for the listeners that the instance has in its state.
+ *
+ * <p><b>A child is a part of its parent.</b> The router turns its calls into calls of the parent, so it has the
+ * parent's turn, threads, permissions and stored answers.
+ *
+ * <p><b>Events wait at the object.</b> The class gets a {@code RemoteListener}, which puts each event into a bounded
+ * {@code Mailbox} and returns. A client polls its own mailbox; a queue or another object gets calls. Polls are answered
+ * beside the turns, and write nothing.
+ *
+ * <p><b>The class decides how long it has a listener.</b> Only it and waiting events refer to one strongly, so nobody
+ * has to know which method removes it.
+ *
+ * <p>The user's code calls listeners on any thread. The monitor of {@code ListenerTable} guards all mailboxes, and
+ * neither a conversion nor an answer runs under it.
+ */
+package io.holdfast.object.reference;

@@ -1,0 +1,404 @@
+package io.holdfast.client.plain;
+
+import static io.holdfast.client.ListenerNotice.Kind.ENDED;
+import static io.holdfast.client.ListenerNotice.Kind.MISSED;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.bridge.CuttingProxy;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.kit.LogLines;
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.Wait;
+import io.holdfast.types.QueueOptions;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import java.beans.IndexedPropertyChangeEvent;
+import java.beans.PropertyChangeListener;
+import java.beans.PropertyChangeSupport;
+import java.lang.ref.WeakReference;
+import java.rmi.Remote;
+import java.rmi.RemoteException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Vector;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Lambdas, objects and queues as the listeners of an object in memory, over the bridge. */
+class ListenersTest extends WithHost {
+  public interface Feed {
+    Future<Void> addListener(Consumer<String> listener);
+
+    Future<Boolean> removeListener(Consumer<String> listener);
+
+    Future<Void> addSlow(SlowListener listener);
+
+    Future<Void> publish(String text);
+
+    Future<Void> flood(int count, int length);
+
+    Future<Integer> count();
+  }
+
+  public interface SlowListener {
+    Future<Void> on(String text);
+  }
+
+  public static class News {
+    private final List<Consumer<String>> listeners = new ArrayList<>();
+
+    public void addListener(Consumer<String> listener) {
+      listeners.add(listener);
+    }
+
+    public boolean removeListener(Consumer<String> listener) {
+      return listeners.removeIf(each -> each == listener);
+    }
+
+    public void addSlow(SlowListener listener) {
+      listeners.add(listener::on);
+    }
+
+    public void publish(String text) {
+      listeners.forEach(each -> each.accept(text));
+    }
+
+    public void flood(int count, int length) {
+      IntStream.range(0, count).forEach(i -> publish(i + " ".repeat(length)));
+    }
+
+    public int count() {
+      return listeners.size();
+    }
+  }
+
+  private String name;
+  private SharedObjects client;
+  private Feed feed;
+  private Heard heard;
+
+  @BeforeEach
+  void shareNews() {
+    name = share(new News());
+    client = connect(port);
+    feed = client.existing(Feed.class, name);
+    heard = new Heard().withNoticesOf(client);
+  }
+
+  @AfterEach
+  void closeClient() {
+    await(client.close());
+  }
+
+  @Test
+  void eventsArriveInOrderUntilTheListenerIsRemoved() {
+    Consumer<String> listener = heard::add;
+    feed.addListener(listener); // the next call must not overtake this one, which waits for the first poll
+    await(feed.flood(5_000, 0));
+    heard.expect(IntStream.range(0, 5_000).mapToObj(String::valueOf).toArray());
+    assertThat(detail(name, "listeners")).isEqualTo(1L);
+
+    assertThat(await(client.existing(Feed.class, name).removeListener(listener))).isTrue();
+    assertThat(detail(name, "listeners")).isEqualTo(0L);
+    feed.publish("unheard");
+    feed.addListener(listener);
+    feed.publish("again");
+    heard.expect("again");
+  }
+
+  @Test
+  void aListenerRunsOnItsCallersContextAndMayCallBack() {
+    Context context = ((VertxInternal) vertx()).createEventLoopContext();
+    await(Future.<Void>future(added -> context.runOnContext(there -> feed.addListener(text -> {
+      heard.add(Vertx.currentContext() == context);
+      feed.count().onSuccess(heard::add);
+    }).onComplete(added))));
+    feed.publish("a");
+    heard.expect(true, 1);
+  }
+
+  @Test
+  void theListenerOfAnOrdinaryThreadMayBlockAndFail() {
+    try (LogLines log = new LogLines("io.holdfast.client.LocalListener").quiet()) {
+      feed.addListener(text -> heard.add(Integer.parseInt(text) + feed.count().await()));
+      feed.publish("no number");
+      feed.publish("6");
+      heard.expect(7);
+      assertThat(log.messages()).singleElement().asString().contains(name, "has failed");
+    }
+  }
+
+  @Test
+  void aSlowListenerIsToldOfItsGapAndHoldsUpNobody() {
+    Promise<Void> awake = Promise.promise();
+    await(feed.addSlow(text -> {
+      heard.add(text.strip());
+      return awake.future();
+    }));
+    feed.publish("first");
+    heard.expect("first");
+    await(feed.flood(40, 1 << 20));
+    Heard other = new Heard();
+    await(objects.existing(Feed.class, name).addListener(other::add));
+    feed.publish("last");
+    other.expect("last");
+
+    awake.complete();
+    heard.expect(MISSED);
+    int first = Integer.parseInt((String) heard.next());
+    assertThat(first).isBetween(24, 39);
+    heard.expect(IntStream.range(first + 1, 40).mapToObj(String::valueOf).toArray());
+    heard.expect("last");
+  }
+
+  @Test
+  void anEventThatIsTooLargeIsAGap() {
+    feed.addListener(heard::add);
+    await(feed.flood(1, 3 << 20));
+    feed.publish("next");
+    heard.expect(MISSED, "next");
+  }
+
+  @Test
+  void eachEventComesOnceThroughBrokenConnections() {
+    CuttingProxy network = await(new CuttingProxy(vertx(), port).open());
+    SharedObjects cut = connect(network.port());
+    heard.withNoticesOf(cut);
+    await(cut.existing(Feed.class, name).addListener(heard::add));
+    for (int round = 0; round < 6; round++) {
+      network.swallow(round % 2 == 0);
+      await(feed.publish("before " + round));
+      network.cut();
+      await(feed.publish("after " + round));
+      heard.expect("before " + round, "after " + round);
+    }
+    await(cut.close().eventually(network::close));
+  }
+
+  @Test
+  void aListenerEndsWithItsSessionAndItsOwnerIsTold() {
+    CuttingProxy network = await(new CuttingProxy(vertx(), port).open());
+    SharedObjects cut = await(SharedObjects.connect(vertx(),
+        BridgeAddress.of("127.0.0.1", network.port(), KEY).withLeaseMs(0)));
+    heard.withNoticesOf(cut);
+    await(cut.existing(Feed.class, name).addListener(heard::add));
+    network.cut();
+    heard.expect(ENDED);
+    until("the object has no listener", () -> await(feed.count()) == 0);
+    await(cut.close().eventually(network::close));
+  }
+
+  @Test
+  void aListenerEndsWithItsObject() {
+    await(feed.addListener(heard::add));
+    await(objects.drop(name));
+    heard.expect(ENDED);
+  }
+
+  @Test
+  void aQueueGetsItemsUntilItsSessionEnds() {
+    SharedQueue<Value> queue = objects.queue(name + "-events", Value.class, new QueueOptions().setMaxsize(2));
+    await(client.call(name, "add_listener", queue));
+    await(feed.flood(5, 0));
+    IntStream.range(0, 5).forEach(i -> assertThat(await(queue.get())).hasToString("('accept', ['" + i + "'])"));
+    await(client.close());
+    assertThat(await(queue.get())).hasToString("('$ended', [])");
+    until("the object has no listener", () -> call(name, "count").equals(0L));
+  }
+
+  @Test
+  void aQueueThatNobodyReadsStopsGrowing() {
+    SharedQueue<Value> queue = objects.queue(name + "-events", Value.class);
+    await(client.call(name, "add_listener", queue));
+    await(feed.flood(30_000, 0));
+    int taken = 0;
+    until("the queue is long", () -> await(queue.size()) >= 10_000);
+    while (taken < 30_000) {
+      assertThat(await(queue.size())).isLessThan(11_000);
+      taken += await(queue.getMany(2_000, Wait.forever())).size();
+    }
+    assertThat(await(client.call(name, "remove_listener", queue)).truth()).isTrue();
+  }
+
+  @Test
+  void anotherObjectGetsCallsUntilItIsGone() {
+    String ear = share(new Object() {
+      public void accept(String text) {
+        heard.add(text);
+      }
+    });
+    feed.addListener(client.blocking().existing(Consumer.class, ear, String.class));
+    feed.flood(3, 0);
+    heard.expect("0", "1", "2");
+    await(objects.drop(ear));
+    feed.publish("nobody hears");
+    until("the object has no listener", () -> await(feed.count()) == 0);
+  }
+
+  public interface Bound {
+    void addPropertyChangeListener(PropertyChangeListener listener);
+
+    void addPropertyChangeListener(String property, PropertyChangeListener listener);
+
+    void removePropertyChangeListener(PropertyChangeListener listener);
+
+    void firePropertyChange(String property, int before, int after);
+
+    void fireIndexedPropertyChange(String property, int index, Object before, Object after);
+  }
+
+  @Test
+  void theJdksPropertyChangeSupportWorksUnmodified() {
+    String support = share(new PropertyChangeSupport("bean"));
+    Bound bound = client.blocking().existing(Bound.class, support);
+    PropertyChangeListener all = event -> heard.add(List.of(event.getSource(), event.getOldValue(),
+        event.getNewValue()));
+    bound.addPropertyChangeListener(all);
+    bound.addPropertyChangeListener("row", event -> heard.add(((IndexedPropertyChangeEvent) event).getIndex()));
+    bound.firePropertyChange("age", 1, 2);
+    bound.removePropertyChangeListener(all);
+    bound.fireIndexedPropertyChange("row", 7, "a", "b");
+    heard.expect(List.of(bound, 1, 2), 7);
+
+    await(client.close());
+    until("the listener is removed", () -> call(support, "has_listeners", "row").equals(false));
+  }
+
+  public interface Guest extends Remote {
+    void hear(String text) throws RemoteException;
+  }
+
+  public interface Entrance extends Remote {
+    void enter(Guest guest) throws RemoteException;
+  }
+
+  /** Keeps each listener in all the usual ways. */
+  public static class Hall implements Entrance {
+    record Seat(Guest guest) {
+    }
+
+    private final Set<Guest> set = new CopyOnWriteArraySet<>();
+    private final Map<Guest, String> keys = new IdentityHashMap<>();
+    private final Map<String, Guest> values = new ConcurrentHashMap<>();
+    private final Map<String, Set<Guest>> topics = Map.of("all", new HashSet<>());
+    private final List<Seat> seats = new Vector<>();
+    private final List<Guest> besideSeats = new ArrayList<>();
+
+    @Override
+    public void enter(Guest guest) {
+      Stream.of(set, topics.get("all"), besideSeats).forEach(each -> each.add(guest));
+      keys.put(guest, "");
+      values.put("guest " + seats.size(), guest);
+      seats.add(new Seat(guest));
+    }
+
+    public List<Integer> sizes() {
+      return Stream.of(set, keys.keySet(), values.values(), topics.get("all"), seats, besideSeats)
+          .map(Collection::size).toList();
+    }
+
+    public List<Boolean> reached() {
+      return seats.stream().map(seat -> {
+        try {
+          seat.guest.hear("hello");
+          return true;
+        } catch (RemoteException gone) {
+          return !SharedVerticle.hasEnded(seat.guest);
+        }
+      }).toList();
+    }
+  }
+
+  @Test
+  void anEndedListenerLeavesCollectionsAndElsewhereThrowsWhatItDeclares() throws RemoteException {
+    String hall = share(new Hall());
+    client.blocking().<Entrance>remote(Entrance.class, hall).enter(heard::add);
+    objects.blocking().<Entrance>remote(Entrance.class, hall).enter(heard::add);
+    await(client.close());
+    until("the first guest has ended", () -> call(hall, "reached").equals(List.of(false, true)));
+    assertThat(call(hall, "sizes")).isEqualTo(List.of(1L, 1L, 1L, 1L, 2L, 2L));
+    assertThat(detail(hall, "ended_listeners")).isEqualTo(2L);
+  }
+
+  @Test
+  void aFunctionThatMustHaveRunWhenTheCallReturnsIsNoListener() {
+    assertThat(detail(share(new ArrayList<String>()), "left_out").toString()).contains("for_each(");
+    assertThat(detail(share(Optional.of("a")), "left_out").toString()).contains("if_present(");
+  }
+
+  @Test
+  void wrongListenersAndObjectsAreRefusedWithTheirRemedy() {
+    assertThat(failureOf(client.call(name, "add_listener", "text"))).isInstanceOf(BadArguments.class)
+        .hasMessageContaining("version 0.9 or later");
+    assertThat(failureOf(client.call(name, "add_listener", new RefValue("another.1", "$function", 0))))
+        .isInstanceOf(BadArguments.class);
+    assertThat(failureOf(client.call(name, "$events", 7))).isInstanceOf(BadArguments.class);
+    await(objects.counter("no-class").get());
+    assertThat(failureOf(client.existing(Feed.class, "no-class").addListener(heard::add)))
+        .isInstanceOf(NoSuchOperation.class).hasMessageContaining("upgrade the host");
+    assertThat(await(feed.count())).isZero();
+  }
+
+  @Test
+  @LongTest
+  void removedListenersAreFreedAndOnlyOthersCountForTheLimit() {
+    Consumer<String> first = heard::add;
+    WeakReference<Object> freed = new WeakReference<>(first);
+    feed.addListener(first);
+    feed.removeListener(first);
+    first = null;
+    inRounds(30_000, () -> {
+      Consumer<String> listener = heard::add;
+      feed.addListener(listener);
+      return feed.removeListener(listener);
+    });
+    until("the client lets go, too", () -> {
+      System.gc();
+      return detail(name, "listeners").equals(0L) && freed.refersTo(null);
+    });
+
+    inRounds(25_000, () -> feed.addListener(heard::add));
+    assertThat(failureOf(feed.addListener(heard::add))).isInstanceOf(TooLarge.class)
+        .hasMessageContaining("25000 listeners of this client");
+    List<SharedObjects> others = Stream.generate(() -> await(SharedObjects.connect(vertx()))).limit(3).toList();
+    others.stream().map(each -> each.existing(Feed.class, name))
+        .forEach(its -> inRounds(25_000, () -> its.addListener(heard::add)));
+    assertThat(failureOf(objects.existing(Feed.class, name).addListener(heard::add)))
+        .hasMessageContaining("100000 listeners, the limit");
+    others.forEach(SharedObjects::close);
+    until("their listeners are removed", () -> await(feed.count()) == 25_000);
+  }
+
+  static void inRounds(int count, Supplier<Future<?>> call) {
+    for (int made = 0; made < count; made += 1_000) {
+      await(Future.all(Stream.generate(call).limit(1_000).toList()));
+    }
+  }
+}
