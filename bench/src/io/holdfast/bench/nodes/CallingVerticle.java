@@ -8,11 +8,15 @@ import java.util.stream.IntStream;
 
 /** The verticle that makes the calls of either side, and checks their answers. */
 final class CallingVerticle extends VerticleBase {
-  enum Step { METHOD, DICT, COUNTER, LOCK }
+  enum Step { METHOD, DICT, COUNTER, LOCK, EVENT, EVENTS }
+
+  /** The events of one call of {@link Step#EVENTS}. Each counts as a step. */
+  static final int BURST = 100;
 
   private final Sharing sharing;
   private final List<String> keys;
   private final long[] scores = new long[Sharing.CALLERS];
+  private final Audience audience = new Audience();
   private long steps;
   private long increments;
   private long counterError; // 0 if the counter's answers add up to 1 + 2 + … + increments
@@ -24,7 +28,8 @@ final class CallingVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return sharing.connect(keys);
+    return sharing.connect(keys).compose(connected -> Future.all(IntStream.range(0, Audience.LISTENERS)
+        .mapToObj(listener -> sharing.listen(event -> audience.hear(listener, event))).toList()));
   }
 
   /** Each caller repeats the step until the time is over. Returns the number of steps. Callable from any thread. */
@@ -44,7 +49,7 @@ final class CallingVerticle extends VerticleBase {
       done.complete();
       return;
     }
-    steps++;
+    steps += step == Step.EVENTS ? BURST : 1;
     take(step, caller).onComplete(taken -> repeat(step, caller, endNanos, done), done::fail);
   }
 
@@ -58,6 +63,8 @@ final class CallingVerticle extends VerticleBase {
       }
       case COUNTER -> sharing.increment().map(count -> counterError += count - ++increments);
       case LOCK -> sharing.lockAndUnlock(caller);
+      case EVENT -> Future.all(audience.expect(1), sharing.announce(1));
+      case EVENTS -> Future.all(audience.expect(BURST), sharing.announce(BURST));
     };
   }
 

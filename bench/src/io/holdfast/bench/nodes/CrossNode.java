@@ -19,6 +19,7 @@ public final class CrossNode {
 
   private static final String CONSUMER = "a consumer on the event bus";
   private static final String SHARED_DATA = "`SharedData` on Hazelcast";
+  private static final String PUBLISH = "`publish` on the event bus";
   private static final List<Comparison> ROWS = List.of(
       new Comparison("a method of a plain class", Step.METHOD, 1, CONSUMER, 1),
       new Comparison("a method of a plain class", Step.METHOD, Sharing.CALLERS, CONSUMER, 1.5),
@@ -27,7 +28,10 @@ public final class CrossNode {
       new Comparison("a counter", Step.COUNTER, 1, SHARED_DATA, 2),
       new Comparison("a counter", Step.COUNTER, Sharing.CALLERS, SHARED_DATA, 2),
       new Comparison("acquire and release of a lock", Step.LOCK, 1, SHARED_DATA, 2),
-      new Comparison("acquire and release of a lock", Step.LOCK, Sharing.CALLERS, SHARED_DATA, 2));
+      new Comparison("acquire and release of a lock", Step.LOCK, Sharing.CALLERS, SHARED_DATA, 2),
+      new Comparison("events, one a call, for ten listeners", Step.EVENT, 1, PUBLISH, 1),
+      new Comparison("events, one a call, for ten listeners", Step.EVENT, Sharing.CALLERS, PUBLISH, 1),
+      new Comparison("events, 100 a call, for ten listeners", Step.EVENTS, Sharing.CALLERS, PUBLISH, 1));
 
   private CrossNode() {
   }

@@ -1,6 +1,7 @@
 package io.holdfast.bench.nodes;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import java.util.List;
 
 /** One side of the comparison. One node calls {@link #offer}, and a verticle of the other calls all the rest. */
@@ -15,6 +16,12 @@ interface Sharing {
 
   /** Calls {@link Scores#add}. */
   Future<Long> score(String player, long points);
+
+  /** Adds a listener for the events of {@link #announce}. */
+  Future<Void> listen(Handler<String> listener);
+
+  /** Has the other node send so many events to all listeners. */
+  Future<?> announce(int events);
 
   Future<Void> set(String key, String value);
 

@@ -6,7 +6,9 @@ import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedLock;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,7 +18,30 @@ public final class WithHoldfast implements Sharing {
     Future<Long> add(String player, long points);
   }
 
+  public interface TickerView {
+    Future<Void> listen(Handler<String> listener);
+
+    Future<Void> announce(int events);
+  }
+
+  public static final class Ticker {
+    private final List<Handler<String>> listeners = new ArrayList<>();
+    private long sent;
+
+    public void listen(Handler<String> listener) {
+      listeners.add(listener);
+    }
+
+    public void announce(int events) {
+      for (int i = 0; i < events; i++) {
+        String event = Audience.event(sent++);
+        listeners.forEach(each -> each.handle(event));
+      }
+    }
+  }
+
   private final Vertx vertx;
+  private TickerView ticker;
   private ScoresView scores;
   private SharedDict<String, String> dict;
   private SharedCounter counter;
@@ -30,6 +55,7 @@ public final class WithHoldfast implements Sharing {
   @Override
   public Future<?> offer() {
     return vertx.deployVerticle(SharedVerticle.ofPlain("scores", new Scores()))
+        .compose(id -> vertx.deployVerticle(SharedVerticle.ofPlain("ticker", new Ticker())))
         .compose(id -> connect(List.of()))
         .compose(connected -> Future.all(dict.get(""), counter.get()))
         .compose(made -> Future.all(locks.stream().map(SharedLock::locked).toList()));
@@ -39,6 +65,7 @@ public final class WithHoldfast implements Sharing {
   public Future<?> connect(List<String> keys) {
     return SharedObjects.connect(vertx).map(objects -> {
       scores = objects.existing(ScoresView.class, "scores");
+      ticker = objects.existing(TickerView.class, "ticker");
       dict = objects.dict("dict", String.class, String.class);
       counter = objects.counter("counter");
       locks = IntStream.range(0, CALLERS).mapToObj(caller -> objects.lock("lock-" + caller)).toList();
@@ -49,6 +76,16 @@ public final class WithHoldfast implements Sharing {
   @Override
   public Future<Long> score(String player, long points) {
     return scores.add(player, points);
+  }
+
+  @Override
+  public Future<Void> listen(Handler<String> listener) {
+    return ticker.listen(listener);
+  }
+
+  @Override
+  public Future<?> announce(int events) {
+    return ticker.announce(events);
   }
 
   @Override

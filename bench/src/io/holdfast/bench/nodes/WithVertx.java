@@ -1,8 +1,10 @@
 package io.holdfast.bench.nodes;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -11,11 +13,14 @@ import java.util.List;
 /** What a program without Holdfast would use: a consumer on the event bus, and {@code SharedData}. */
 final class WithVertx implements Sharing {
   private static final String ADDRESS = "scores.add";
+  private static final String ANNOUNCE = "ticker.announce";
+  private static final String EVENTS = "ticker.events";
 
   private final Vertx vertx;
   private AsyncMap<String, String> dict;
   private Counter counter;
   private List<String> locks;
+  private long sent;
 
   WithVertx(Vertx vertx) {
     this.vertx = vertx;
@@ -25,7 +30,16 @@ final class WithVertx implements Sharing {
   public Future<?> offer() {
     Scores scores = new Scores();
     return vertx.deployVerticle(context -> vertx.eventBus().<JsonObject>consumer(ADDRESS, message ->
-        message.reply(scores.add(message.body().getString("player"), message.body().getLong("points")))).completion());
+        message.reply(scores.add(message.body().getString("player"), message.body().getLong("points")))).completion())
+        .compose(id -> vertx.deployVerticle(context -> vertx.eventBus().consumer(ANNOUNCE, this::publish)
+            .completion()));
+  }
+
+  private void publish(Message<Integer> events) {
+    for (int i = 0; i < events.body(); i++) {
+      vertx.eventBus().publish(EVENTS, Audience.event(sent++));
+    }
+    events.reply(null);
   }
 
   @Override
@@ -39,6 +53,17 @@ final class WithVertx implements Sharing {
   public Future<Long> score(String player, long points) {
     return vertx.eventBus().<Long>request(ADDRESS, JsonObject.of("player", player, "points", points))
         .map(Message::body);
+  }
+
+  @Override
+  public Future<Void> listen(Handler<String> listener) {
+    return vertx.eventBus().<String>consumer(new MessageConsumerOptions().setAddress(EVENTS)
+        .setMaxBufferedMessages(100_000), message -> listener.handle(message.body())).completion();
+  }
+
+  @Override
+  public Future<?> announce(int events) {
+    return vertx.eventBus().request(ANNOUNCE, events);
   }
 
   @Override
