@@ -65,7 +65,11 @@ final class CallMaker {
   /** Whether no call can succeed any more, because the client or its Vert.x instance was closed. */
   boolean isClosed() {
     // The host of this JVM serves the last calls of verticles while Vert.x closes.
-    return path.isClosed() || !path.isLocal() && ((VertxInternal) vertx).closeFuture().isClosed();
+    return path.isClosed() || !path.isLocal() && isVertxClosing();
+  }
+
+  boolean isVertxClosing() {
+    return ((VertxInternal) vertx).closeFuture().isClosed();
   }
 
   /**

@@ -84,7 +84,7 @@ final class EventRun {
   }
 
   private void run() {
-    for (int left = done.future().isComplete() ? 0 : IN_A_ROW; left > 0 && !steps.isEmpty() && !feeds.isClosed();) {
+    for (int left = IN_A_ROW; !steps.isEmpty() && !done.future().isComplete() && !feeds.isClosed();) {
       Future<?> later = steps.remove().get();
       if (later != null && !later.isComplete()) {
         later.onComplete(handled -> resume());

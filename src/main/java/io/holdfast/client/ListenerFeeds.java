@@ -58,7 +58,9 @@ final class ListenerFeeds {
 
   void tell(ListenerNotice notice) {
     Handler<ListenerNotice> own = handler;
-    if (own == null) {
+    if (calls.isVertxClosing()) {
+      return;
+    } else if (own == null) {
       log.warn("a listener of '{}' has {}: {}. To react to this, call objects.onListenerNotice()", notice.object(),
           notice.kind() == ListenerNotice.Kind.ENDED ? "ended" : "missed events", notice.reason());
       return;

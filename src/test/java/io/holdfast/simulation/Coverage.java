@@ -32,10 +32,14 @@ final class Coverage {
       if (!objects.isEmpty()) {
         workloads.forEach((other, its) -> count(kind + " with " + other, meet(objects, objectsOf(its))));
         struck.forEach(fault -> count(kind + " with " + fault, true));
-        count(kind + " with " + PARTITIONS, mix.partitions() > 1);
-        count(kind + " with " + SMALL_HEAP, mix.heapBytes().orElse(SimulatedDisk.ROOMY) < SimulatedDisk.ROOMY);
+        settingsOf(mix).forEach(setting -> count(kind + " with " + setting, true));
       }
     });
+  }
+
+  private static List<String> settingsOf(Mix mix) {
+    return Stream.of(PARTITIONS, SMALL_HEAP).filter(each -> each.equals(PARTITIONS) ? mix.partitions() > 1
+        : mix.heapBytes().orElse(SimulatedDisk.ROOMY) < SimulatedDisk.ROOMY).toList();
   }
 
   private static Set<String> objectsOf(Workload workload) {
@@ -55,7 +59,7 @@ final class Coverage {
   /** Whether a run of this mix has what one of the gaps needs. */
   boolean gainsFrom(Mix mix) {
     return mix.workloads().stream().anyMatch(kind -> gaps().stream().anyMatch(gap -> gap.startsWith(kind + ": ")
-        || Stream.concat(mix.workloads().stream(), mix.faults().stream())
+        || Stream.of(mix.workloads(), mix.faults(), settingsOf(mix)).flatMap(List::stream)
             .anyMatch(other -> gap.equals(kind + " with " + other))));
   }
 

@@ -11,6 +11,7 @@ import static io.holdfast.simulation.Workload.Kind.ORDERS;
 import static io.holdfast.simulation.Workload.Kind.PAUSES;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
 import static io.holdfast.simulation.Workload.Kind.RATES;
+import static io.holdfast.simulation.Workload.Kind.REFERENCES;
 import static io.holdfast.simulation.Workload.Kind.REMINDERS;
 import static io.holdfast.simulation.Workload.Kind.SEARCHES;
 import static io.holdfast.simulation.Workload.Kind.SORTING;
@@ -150,6 +151,9 @@ public final class PlantedBugsTest {
         "actor.answerBytes() > 0 ? actor.expiryMs() : actor.reminderMs()", "during a rest"),
     STARTS_A_DURABLE_OBJECT_AFRESH(CLASSES, "object.instance.StandingInstance",
         "StateBecame stored = «kept»;", "(StateBecame) null", ""),
+    SENDS_AN_EVENT_BEFORE_IT_IS_DURABLE(REFERENCES, "object.reference.ListenerTable",
+        "«owner.durable()».onSuccess", "io.vertx.core.Future.succeededFuture()", "before it was durable"),
+    HIDES_THE_GAP_OF_A_FAILOVER(REFERENCES, "object.reference.ListenerTable", "if («isNew») {", "!isNew", "heard"),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
         "change.after.summary().hasMessages()", "change.after.summary().waiting() > 0", "the senders on disk"),
     DELIVERS_AN_OUTCOME_AFTER_A_DELETION(DELETIONS, "actor.store.Outcomes",

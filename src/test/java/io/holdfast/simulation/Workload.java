@@ -37,7 +37,8 @@ abstract class Workload {
     SORTING(SortingWorkload::new),
     PAUSES(PausesWorkload::new),
     FAILURES(FailuresWorkload::new),
-    CLASSES(ClassesWorkload::new);
+    CLASSES(ClassesWorkload::new),
+    REFERENCES(ReferencesWorkload::new);
 
     final Function<Scene, Workload> factory;
 

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,11 @@ class StoredReferencesTest {
     client = await(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1", network.port(), WithHost.KEY)));
     shop = client.existing(ShopView.class, "shop");
     heard = new Heard().withNoticesOf(client);
+  }
+
+  @AfterEach
+  void closeClientFirst() {
+    await(client.close());
   }
 
   private int startHost() {
