@@ -1,0 +1,85 @@
+package io.holdfast.cli;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** The clients of {@code examples/chat} talk to each other while one is killed and another is stopped. */
+@LongTest
+class ChatExampleIT {
+  private static final Path EXAMPLE = Path.of("examples/chat").toAbsolutePath();
+  private static final String STANDARD_LIBRARY = """
+      import multiprocessing.managers, pathlib, sys
+      host, port = sys.argv[1].split(":")
+      multiprocessing.current_process().authkey = pathlib.Path("data/authkey").read_bytes().strip()
+      multiprocessing.managers.SyncManager.register("lobby")
+      manager = multiprocessing.managers.SyncManager((host, int(port)))
+      manager.connect()
+      room, events = manager.lobby().open(sys.argv[2]), manager.Queue()
+      room.join(events)
+      room.say(sys.argv[3] + " has joined")
+      while True:
+          print(*events.get()[1], flush=True)
+      """;
+
+  @TempDir
+  Path directory;
+  private final List<CommandRun> clients = new ArrayList<>();
+
+  @AfterEach
+  void killClients() {
+    clients.forEach(CommandRun::close);
+  }
+
+  private CommandRun join(String name, String... command) throws IOException {
+    CommandRun client = CommandRun.program(directory,
+        Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()),
+        Stream.concat(Stream.of(command), Stream.of("general", name)).toList());
+    clients.add(client);
+    client.awaitLine(name + " has joined");
+    return client;
+  }
+
+  @Test
+  void nobodyWaitsForAKilledOrStoppedClient() throws IOException {
+    String python = PythonScript.assumeForClient().program().toString();
+    assumeTrue(CommandRun.works("node", "--version"), "this test needs node");
+    Skips.assumeMachine(!OS.WINDOWS.isCurrentOs(), "Windows cannot stop a process");
+    String jar = System.getProperty("holdfast.jar");
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", jar, "-d", directory.toString(),
+        EXAMPLE.resolve("Chat.java").toString())).isZero();
+    try (TestHost host = TestHost.serve(directory, "--classpath", directory.toString(), "--deploy", "lobby=Chat")) {
+      String bridge = host.at("bridge");
+      CommandRun ann = join("ann", Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+          jar + File.pathSeparator + directory, "Chat", bridge);
+      CommandRun bob = join("bob", python, EXAMPLE.resolve("chat.py").toString(), bridge);
+      CommandRun cleo = join("cleo", "node", EXAMPLE.resolve("chat.mjs").toString(), bridge);
+      CommandRun dan = join("dan", python, "-c", STANDARD_LIBRARY, host.at("python"));
+      for (CommandRun each : List.of(ann, bob, cleo)) {
+        each.type("hello\n");
+        String line = List.of("ann", "bob", "cleo").get(clients.indexOf(each)) + ": hello";
+        clients.forEach(listener -> listener.awaitLine(line));
+      }
+
+      bob.kill();
+      assertThat(cleo.signal("STOP")).isTrue();
+      ann.type(IntStream.range(0, 300).mapToObj(i -> i + ".\n").collect(Collectors.joining()));
+      dan.awaitLine("ann: 299.");
+      cleo.signal("CONT");
+      cleo.awaitLine("ann: 299.");
+      cleo.endInput();
+      assertThat(cleo.ended().out()).endsWith(IntStream.range(0, 300).mapToObj(i -> "ann: " + i + ".")
+          .toArray(String[]::new));
+      dan.kill();
+      until("only ann listens", () -> new JsonObject(host.call("lobby", "describe")).getInteger("listeners") == 1);
+    }
+  }
+
+  @Test
+  void theExampleIsShortAndTheGuideQuotesIt() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String file : List.of("Chat.java", "chat.py", "chat.mjs")) {
+      Files.readAllLines(EXAMPLE.resolve(file)).forEach(line -> lines.add(line.strip()));
+    }
+    assertThat(lines).hasSizeLessThan(80)
+        .containsSequence(Files.readString(Path.of("docs/references.md")).split("```(java)?")[1].strip().split("\\R"));
+  }
+}
