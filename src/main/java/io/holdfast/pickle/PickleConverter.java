@@ -429,8 +429,8 @@ final class PickleConverter {
     }
     Value address = part(instance, found.address(), depth);
     RefValue reference = proxies.reference(found.typeid(), found.id(), address);
-    if (reference == null) {
-      return null;
+    if (reference == null || proxies.isOfReference(found.typeid())) {
+      return reference;
     }
     ProxyForm usual = proxies.proxy(reference);
     ProxyForm form = new ProxyForm(found.managers(), found.function().module, found.function().name, found.typeid(),

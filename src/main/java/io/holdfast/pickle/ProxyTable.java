@@ -29,4 +29,9 @@ public interface ProxyTable {
 
   /** Returns the proxy for a reference, or null if Python has none for this type. */
   ProxyForm proxy(RefValue reference);
+
+  /** Whether a proxy with this typeid was made of a reference, so that its class need not be kept. */
+  default boolean isOfReference(String typeid) {
+    return false;
+  }
 }

@@ -1,21 +1,28 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Default;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Options;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Wait;
+import io.holdfast.object.WaitLine;
+import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Stands in this host for an object that lives in another process: it has the name, takes the calls, and passes each on
- * when the one before is answered. It knows nothing of the other object's state.
+ * when the one before is answered, unless it {@linkplain Elsewhere#overlaps may overlap}. It knows nothing of the other
+ * object's state.
  */
 @ApiStatus.Internal
 public final class StandIn extends OpaqueInstance {
@@ -29,6 +36,12 @@ public final class StandIn extends OpaqueInstance {
      * @param call has the arguments
      */
     Future<Value> run(String method, Call call);
+
+    /** Whether other calls may run while this one does. */
+    boolean overlaps(Call call);
+
+    /** Adds details to {@code describe}. */
+    void describe(BiConsumer<String, Value> details);
 
     /** The stand-in begins to serve under this name, also at each later owner of a cluster's objects. */
     void begin(String name);
@@ -60,6 +73,30 @@ public final class StandIn extends OpaqueInstance {
   @Override
   protected Object run(OperationModel operation, Arguments arguments) {
     Call call = running();
+    return object.overlaps(call) ? runBesideOthers(operation, call) : passOn(operation, call);
+  }
+
+  /** Parks the caller, so that the turn is free, and a repeat joins the call that runs. */
+  private Future<Value> runBesideOthers(OperationModel operation, Call call) {
+    Call passed = new PromisedCall(call.data());
+    Promise<Value> outcome = Promise.promise();
+    WaitLine line = openOnLook();
+    Future<Future<Value>> served = line.park(Wait.forever(), outcome.future()::isComplete, () -> null, () -> {
+      ran(operation);
+      return outcome.future();
+    }, () -> {
+      ran(operation);
+      passed.cancel();
+    });
+    passOn(operation, passed).onComplete(done -> host().run(() -> nextTurn(() -> {
+      outcome.handle(done);
+      line.look();
+    })));
+    return served.compose(answer -> answer, why -> Future.failedFuture(new Unknown(
+        "a worker may have begun to run this call, so it may take effect: " + why.getMessage())));
+  }
+
+  private Future<Value> passOn(OperationModel operation, Call call) {
     if (!isDurable() || operation.reads()) {
       return object.run(operation.name(), call);
     }
@@ -68,6 +105,17 @@ public final class StandIn extends OpaqueInstance {
     host().run(() -> lastKept() // this turn is over then
         .compose(kept -> object.run(operation.name(), call)).onComplete(answer));
     return answer.future();
+  }
+
+  @Override
+  protected void describe(BiConsumer<String, Value> details) {
+    object.describe(details);
+  }
+
+  /** Lets {@code describe} overtake a method, which may need the description to open its own arguments. */
+  @Override
+  protected Who whoAwaits(int most) {
+    return new Who(List.of(), 0, List.of(), 0);
   }
 
   @Override
