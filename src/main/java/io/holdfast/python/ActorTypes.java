@@ -43,7 +43,7 @@ final class ActorTypes {
   /** The actor, whose class has these operations at the leader. */
   Referent described(String typeid, RefValue actor, List<String> operations) {
     Known type = known.compute(actor.type(), (name, before) -> before != null && before.operations().equals(operations)
-        ? before : new Known(operations, Adapters.ofOperations(name, operations)));
+        ? before : new Known(operations, Adapters.withOperations(name, operations).build()));
     return Referent.object(typeid, type.adapter(), actor, false);
   }
 

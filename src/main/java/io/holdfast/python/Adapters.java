@@ -60,11 +60,11 @@ final class Adapters {
    * An adapter for any other type. Its operations are the methods; one that is a keyword of Python has an underscore at
    * the end, {@code raise_}, and its own name through {@code _callmethod}.
    */
-  static Adapter ofOperations(String type, List<String> operations) {
+  static Adapter.Builder withOperations(String type, List<String> operations) {
     Adapter.Builder adapter = Adapter.of(type, Adapter.AUTO_PROXY);
     for (String operation : operations) {
       adapter.unchecked(KEYWORDS.contains(operation) ? operation + "_" : operation, operation);
     }
-    return adapter.opaque("holdfast." + type).build();
+    return adapter.opaque("holdfast." + type);
   }
 }

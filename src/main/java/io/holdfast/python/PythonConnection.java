@@ -340,7 +340,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     if (!request.method().equals("accept_connection")) {
       return listener.functions().run(request);
     }
-    String name = request.callerName();
+    String name = proxies.introduce(request.callerName());
     session = setup.host().sessions().open(0, "", ClientInfo.ofProcess(name, "python", socket.remoteAddress() == null
         ? "" : socket.remoteAddress().toString(), true), this);
     caller = new Caller(session.id(), "", Call.NOT_REPEATED, 0);

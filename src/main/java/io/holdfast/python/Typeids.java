@@ -182,7 +182,7 @@ final class Typeids {
   /** The object as a client sees it who asked for that typeid. */
   Future<Referent> referent(String typeid, RefValue object, boolean counted) {
     if (ActorTypes.isActor(object)) {
-      return operations(object).map(operations -> actors.described(typeid, object, operations));
+      return describe(object).map(described -> actors.described(typeid, object, operations(described)));
     }
     Adapter ofPython = Adapters.ofType(object.type());
     if (ofPython != null) {
@@ -192,17 +192,36 @@ final class Typeids {
     if (there != null && object.equals(there.object())) {
       return Future.succeededFuture(there); // an object of a plain class may be busy, and would answer late
     }
-    return operations(object).map(operations -> {
-      Adapter adapter = Adapters.ofOperations(object.type(), operations);
+    return describe(object).map(described -> {
+      Adapter.Builder methods = Adapters.withOperations(object.type(), operations(described));
+      if (described.get("renamed") instanceof DictValue renamed) {
+        renamed.entries().forEach((operation, method) ->
+            methods.unchecked(((StringValue) method).value(), ((StringValue) operation).value()));
+      }
+      if (described.get("in_worker") instanceof StringValue id) { // others of its type may have other methods
+        return Referent.object(typeid, methods.shown(inWorker(id, "__repr__"), inWorker(id, "#GETVALUE")).build(),
+            object, counted);
+      }
+      Adapter adapter = methods.build();
       ofOtherTypes.put(object.type(), adapter);
       return Referent.object(typeid, adapter, object, counted);
     });
   }
 
-  private Future<List<String>> operations(RefValue object) {
-    return objects.call(Caller.anonymous(), object.name(), CommonNames.DESCRIPTION, Arguments.none()).map(described ->
-        ((ListValue) ((DictValue) described).get("operations")).items().stream()
-            .map(name -> ((StringValue) name).value()).toList());
+  /** A method that CPython's server has for every object, and that is no operation of the stand-in. */
+  private Adapter.Method inWorker(Value id, String method) {
+    return call -> objects.call(Caller.anonymous(), SharedPool.WORKERS, "invoke",
+        Arguments.positional(id, Value.of(method))).map(answer -> Reply.of(((DictValue) answer).get("result")));
+  }
+
+  private Future<DictValue> describe(RefValue object) {
+    return objects.call(Caller.anonymous(), object.name(), CommonNames.DESCRIPTION, Arguments.none())
+        .map(DictValue.class::cast);
+  }
+
+  private static List<String> operations(DictValue described) {
+    return ((ListValue) described.get("operations")).items().stream().map(name -> ((StringValue) name).value())
+        .toList();
   }
 
   /** What clients know by that ident, or an object of this host or an actor with that name; else null. */

@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -243,8 +244,8 @@ class HostedObjectsTest extends HostPerTest {
     assertThat(failureOf(objects.host().create("Employee", Optional.of("bob"), DictValue.of("salary", 5))))
         .isInstanceOf(BadArguments.class).hasMessageContaining("it takes [args], [named]");
     Future<Created> created = create("bob");
-    worker.make("1", "raise_salary", "drop");
-    assertThat(failureOf(created)).isInstanceOf(BadArguments.class).hasMessageContaining("Employee.drop");
+    worker.make("1", "raise_salary", "a*b");
+    assertThat(failureOf(created)).isInstanceOf(BadArguments.class).hasMessageContaining("a*b");
     assertThat(worker.next()).isEqualTo(new ForgetObject<>("1"));
     created = create("bob");
     worker.make("2", IntStream.range(0, 1_001).mapToObj(i -> "m" + i).toArray(String[]::new));
@@ -343,6 +344,32 @@ class HostedObjectsTest extends HostPerTest {
     Future<Value> third = objects.call("bob", "raise_salary", 3);
     worker.answer(worker.takeCall().id(), "third");
     assertThat(await(third)).isEqualTo(Value.of("third"));
+  }
+
+  @Test
+  void callsOfThreadsOverlapAndStillRunOnlyOnce() throws Exception {
+    TestWorker worker = attach("Employee");
+    Future<Created> created = objects.host().create("Employee", Optional.empty(), DictValue.of());
+    worker.make("1@caller:", "raise_salary");
+    String name = await(created).name();
+    String session = host.sessions().open(10_000, Future::succeededFuture).id();
+    IntFunction<TestCall> ofThread = number ->
+        new TestCall(name, "raise_salary", new Caller(session, "thread:" + number, number, 1), Call.NO_DEADLINE, 10);
+    ofThread.apply(1).sendTo(host);
+    CallMethod<Object> first = worker.takeCall();
+    Future<Value> repeat = ofThread.apply(1).sendTo(host);
+    TestCall other = ofThread.apply(2);
+    Future<Value> givenUp = other.sendTo(host);
+    CallMethod<Object> second = worker.takeCall();
+    assertThat(second.object()).startsWith("1@caller:").isNotEqualTo(first.object());
+    other.cancel();
+    assertThat(failureOf(givenUp)).isInstanceOf(Unknown.class);
+    assertThat(worker.next()).isEqualTo(new CancelTask<>(second.id()));
+    worker.answer(first.id(), 55);
+    assertThat(await(repeat)).isEqualTo(Value.of(55));
+    assertThat(await(ofThread.apply(1).sendTo(host))).isEqualTo(Value.of(55));
+    assertThat(failureOf(ofThread.apply(2).sendTo(host))).isInstanceOf(Unknown.class);
+    assertThat(worker.isIdle()).isTrue();
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.plain.MethodList;
 import io.holdfast.object.Clock;
 import io.holdfast.object.HostNotes;
@@ -30,6 +31,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.instance.StandIn;
+import io.holdfast.types.BuiltInTypes;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.types.pool.HostedClass.HostedMethod;
 import io.holdfast.types.pool.HostedObject;
@@ -49,6 +51,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -63,6 +68,8 @@ public final class StandIns {
   private static final int MOST_METHODS = 1_000;
   /** Before the name of a type, it asks for the class of a worker even if the host has a type of that name. */
   private static final String OF_WORKER = "worker:";
+  /** Ends the name of a class under which a program offers one instance. The object's type is the rest. */
+  private static final Pattern OF_INSTANCE = Pattern.compile("@instance:[0-9a-f]{32}$");
   private static final CallTarget POOL = CallTarget.of(SharedPool.WORKERS);
   private static final TypeModel MODEL = TypeModel.of(SharedPool.class);
 
@@ -82,6 +89,22 @@ public final class StandIns {
 
   /** Where an object lives, and what it can do: the option {@link HostNotes#PLACE}. */
   record WorkerPlace(HostedObject object, HostedClass described) {
+    private static final String MARK = "__reserved";
+
+    /** An earlier version may become the leader, and could not restore an object that has a method such as drop. */
+    WorkerPlace stored() {
+      return withMethods(method -> CommonNames.RESERVED.contains(method) ? method + MARK : method);
+    }
+
+    WorkerPlace restored() {
+      return withMethods(method ->
+          CommonNames.RESERVED.stream().filter(name -> method.equals(name + MARK)).findAny().orElse(method));
+    }
+
+    private WorkerPlace withMethods(UnaryOperator<String> rename) {
+      return new WorkerPlace(new HostedObject(object.id(), object.typeid(),
+          object.methods().stream().map(rename).toList()), described);
+    }
   }
 
   /** @param ids makes unguessable ids */
@@ -151,9 +174,15 @@ public final class StandIns {
     return type.startsWith(OF_WORKER) ? type.substring(OF_WORKER.length()) : type;
   }
 
+  /** Clients choose their proxies by the type, so it must not be that of a built-in object. */
+  private static String typeOf(String name) {
+    return BuiltInTypes.all().stream().anyMatch(type -> type.name().equals(name)) ? OF_WORKER + name : name;
+  }
+
   /** The classes that they offer now; none if there is no pool. */
   public Future<List<TypeInfo>> types() {
     return this.<OfferedCode>ask(Call.NO_DEADLINE, "offered").map(offered -> offered.classes().entrySet().stream()
+        .filter(each -> !OF_INSTANCE.matcher(each.getKey()).find())
         .map(each -> new TypeInfo(each.getKey(), each.getValue().doc(), StandIn.options(each.getKey()).models().stream()
             .map(option -> new TypeOption(option.name(), option.expects(), false)).toList(),
             each.getValue().methods().keySet().stream().filter(name -> !MethodList.isSignature(name)).sorted()
@@ -192,7 +221,12 @@ public final class StandIns {
   private static ObjectType type(String name, HostedClass described) {
     SortedMap<String, String> reasons = new TreeMap<>();
     List<OperationModel> operations = new ArrayList<>();
-    described.methods().forEach((method, its) -> {
+    Map<String, HostedMethod> methods = new TreeMap<>(described.methods());
+    WorkerObject.renamed(methods.keySet()).forEach((operation, method) -> {
+      methods.put(operation, methods.remove(method));
+      reasons.put(method + "()", ""); // so a proxy's drop() is refused, and does not remove the object
+    });
+    methods.forEach((method, its) -> {
       if (MethodList.isSignature(method)) {
         reasons.put(method, its.doc());
       } else {
@@ -223,15 +257,17 @@ public final class StandIns {
             + "worker, and end with it. Leave the option out");
       }
       DictValue given = StandIn.options(type).complete(options.own());
+      Matcher instance = OF_INSTANCE.matcher(type);
+      String shown = instance.find() ? typeOf(instance.replaceFirst("")) : type;
       return this.<Optional<HostedObject>>ask(deadlineMs, "make", Value.of(name), given.get("args"), given.get("named"))
-          .map(made -> made.map(object -> object(object, type, described, options.withCreator(given))));
+          .map(made -> made.map(object -> object(object, shown, described, options.withCreator(given))));
     });
   }
 
   private WorkerObject object(HostedObject object, String type, HostedClass described, DictValue options) {
     try {
       return new WorkerObject(this, object, type(type, object.methods(), described), HostNotes.with(options,
-          HostNotes.PLACE, last() ? JavaValues.toValue(new WorkerPlace(object, described)) : null));
+          HostNotes.PLACE, last() ? JavaValues.toValue(new WorkerPlace(object, described).stored()) : null));
     } catch (HoldfastException refused) {
       ask(Call.NO_DEADLINE, "forget", Value.of(object.id()));
       throw refused;
@@ -240,7 +276,7 @@ public final class StandIns {
 
   /** The stand-in that an owner has made, from the log. */
   ObjectVerticle restore(Made made, ObjectServices services) {
-    WorkerPlace place = JavaValues.toJava(made.options().entries().get(HostNotes.PLACE), WorkerPlace.class);
+    WorkerPlace place = JavaValues.toJava(made.options().entries().get(HostNotes.PLACE), WorkerPlace.class).restored();
     ObjectType type = type(made.type(), place.object().methods(), place.described());
     return new ObjectVerticle(made.object(), made.incarnation(), type, made.options(),
         new StandIn(new WorkerObject(this, place.object(), type, made.options())), true, services);
@@ -295,9 +331,10 @@ public final class StandIns {
   }
 
   /** Gives an object that a method has returned a stand-in without a name. @param answer of {@code invoke} */
-  Future<Value> share(Value answer) {
+  Future<Value> share(Value answer, String parent, String method) {
     HostedObject returned = ((MethodResult<?>) MODEL.operation("invoke").resultObject(answer)).object().orElseThrow();
-    WorkerObject object = object(returned, returned.typeid(), UNKNOWN, DictValue.of());
+    WorkerObject object = object(returned, typeOf(returned.typeid()), UNKNOWN, DictValue.of());
+    object.wasReturnedBy(parent, method);
     return standIn(anonymous(), object, CreateOptions.FOR_EVER).entry().made().map(verticle -> {
       ObjectRuntime made = verticle.runtime();
       return new RefValue(made.name(), made.type().name(), made.incarnation());

@@ -6,7 +6,10 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.object.ObjectType;
@@ -16,24 +19,38 @@ import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An object in a worker, as its stand-in reaches it: through the pool {@code workers}. Thread-safe. */
 @ApiStatus.Internal
 public final class WorkerObject implements StandIn.Elsewhere {
   private static final CallTarget POOL = CallTarget.of(SharedPool.WORKERS);
+  /** Ends the id of an object that has a thread for each caller. The worker gets the caller after it. */
+  private static final String PER_CALLER = "@caller:";
+  /** Begins the holder of a call whose thread waits for the answer, so that overlapping cannot reorder its calls. */
+  private static final String OF_THREAD = "thread:";
 
   private final StandIns standIns;
   private final HostedObject object;
   private final ObjectType type;
   private final DictValue options;
   private final AtomicBoolean forgotten = new AtomicBoolean();
-  private volatile PromisedCall running; // null while none does
+  private final Map<String, String> renamed;
+  private final Set<PromisedCall> running = ConcurrentHashMap.newKeySet();
+  private volatile String name = "";
+  private volatile Value returnedBy = Value.none();
 
   /** @param options it was made with */
   WorkerObject(StandIns standIns, HostedObject object, ObjectType type, DictValue options) {
@@ -41,6 +58,27 @@ public final class WorkerObject implements StandIn.Elsewhere {
     this.object = object;
     this.type = type;
     this.options = options;
+    renamed = renamed(object.methods());
+  }
+
+  /** The methods whose names every object needs for itself, by the names of their operations. */
+  static Map<String, String> renamed(Collection<String> methods) {
+    Map<String, String> renamed = new TreeMap<>();
+    for (String method : methods) {
+      String operation = CommonNames.unreserved(method);
+      if (!operation.equals(method)) {
+        while (methods.contains(operation)) {
+          operation += "_";
+        }
+        renamed.put(operation, method);
+      }
+    }
+    return renamed;
+  }
+
+  /** Lets the caller of that method know that it has the only reference. */
+  void wasReturnedBy(String parent, String method) {
+    returnedBy = Value.list(Value.of(parent), Value.of(method));
   }
 
   ObjectType type() {
@@ -57,24 +95,47 @@ public final class WorkerObject implements StandIn.Elsewhere {
     return object.worker();
   }
 
+  private boolean hasThreadPerCaller() {
+    return Names.isAnonymous(name) && object.id().endsWith(PER_CALLER);
+  }
+
   @Override
-  public Future<Value> run(String method, Call call) {
+  public boolean overlaps(Call call) {
+    return hasThreadPerCaller() && call.guard() == null && (call.caller().holder().startsWith(OF_THREAD)
+        || Signatures.UNCHAINED.equals(call.arguments().overload())); // of the Python listener
+  }
+
+  @Override
+  public void describe(BiConsumer<String, Value> details) {
+    if (!renamed.isEmpty()) {
+      details.accept("renamed", JavaValues.toValue(renamed));
+    }
+    if (hasThreadPerCaller()) {
+      details.accept("in_worker", Value.of(object.id()));
+      details.accept("returned_by", returnedBy);
+    }
+  }
+
+  @Override
+  public Future<Value> run(String operation, Call call) {
+    String method = renamed.getOrDefault(operation, operation);
     Caller caller = call.caller(); // its session may end; a repeat is the stand-in's affair
-    PromisedCall invoke = PromisedCall.inPlaceOf(call, new CallData(POOL, "invoke", arguments(method, call.arguments()),
+    PromisedCall invoke = PromisedCall.inPlaceOf(call, new CallData(POOL, "invoke", arguments(method, call),
         new Caller(caller.session(), caller.holder(), Call.NOT_REPEATED, 0), call.deadlineMs(), null, call.origin()));
-    running = invoke;
+    running.add(invoke);
     if (!standIns.take(invoke)) {
       invoke.fail(new ObjectGone("the object of " + call + " is gone, because the pool of its worker is"));
     }
-    return invoke.answer().onComplete(done -> running = null).compose(answer -> {
+    return invoke.answer().onComplete(done -> running.remove(invoke)).compose(answer -> {
       DictValue result = (DictValue) answer;
-      return result.get("object") instanceof DictValue ? standIns.share(result)
+      return result.get("object") instanceof DictValue ? standIns.share(result, name, method)
           : Future.succeededFuture(PlainMethod.ITSELF.equals(result.get("result")) ? PlainMethod.ITSELF
               : result.get("result"));
     });
   }
 
-  private Arguments arguments(String method, Arguments given) {
+  private Arguments arguments(String method, Call call) {
+    Arguments given = call.arguments();
     List<Value> args = new ArrayList<>();
     Map<Value, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < given.size(); i++) {
@@ -84,14 +145,17 @@ public final class WorkerObject implements StandIn.Elsewhere {
         named.put(Value.of(given.name(i)), given.value(i));
       }
     }
-    // Only a worker that has listed signatures understands one.
-    String asked = given.overload() == null || type.model().methods().reasons().isEmpty() ? method
+    // Only a worker that has listed signatures understands one. Those of renamed methods are the host's.
+    String asked = given.overload() == null || type.model().methods().reasons().size() == renamed.size() ? method
         : Signatures.of(method, given.overload());
-    return Arguments.positional(Value.of(object.id()), Value.of(asked), Value.list(args), new DictValue(named));
+    String id = !overlaps(call) ? object.id() : object.id() + UUID.nameUUIDFromBytes(
+        (call.caller().session() + " " + call.caller().holder()).getBytes(StandardCharsets.UTF_8));
+    return Arguments.positional(Value.of(id), Value.of(asked), Value.list(args), new DictValue(named));
   }
 
   @Override
   public void begin(String name) {
+    this.name = name;
     standIns.endWithWorker(this, name);
   }
 
@@ -99,10 +163,7 @@ public final class WorkerObject implements StandIn.Elsewhere {
   @Override
   public void forget() {
     if (forgotten.compareAndSet(false, true)) {
-      PromisedCall unfinished = running;
-      if (unfinished != null) {
-        unfinished.cancel();
-      }
+      running.forEach(PromisedCall::cancel);
       standIns.forget(this, object.id());
     }
   }
