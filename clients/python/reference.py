@@ -16,7 +16,7 @@ from typing import Any, Dict, Iterable, Iterator, List, NamedTuple, Sequence, Tu
 import generate
 import holdfast
 from holdfast import _operations, aio, aio_pool, aio_proxies, calls, locks, manager, objects, pipelines, pool, proxies
-from holdfast import consumer, futures, results, together
+from holdfast import consumer, futures, results, sharing, together
 
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "python-reference.md"
 OPERATIONS_PAGE = PAGE.with_name("operations.md")
@@ -35,7 +35,7 @@ CHAPTERS: Dict[str, List[Class]] = {
                holdfast.Totals],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
-                            holdfast.Unreadable, consumer.Consumer, consumer.Job],
+                            holdfast.Unreadable, consumer.Consumer, consumer.Job, sharing.Share],
 }
 DOCUMENTED = [each for classes in CHAPTERS.values() for each in classes]
 FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool: aio_pool.Pool,

@@ -16,10 +16,11 @@ from .actor_names import Key, actor_at, proxy_type
 from .actor_proxies import ActorProxy as ActorProxy, OwnActors, proxy_class
 from .aio_connection import Connection
 from .aio_holds import Held
-from .aio_namesakes import actor_or_namesake, run_or_namesake
+from .aio_namesakes import actor_or_namesake, run_or_namesake, share_or_namesake
 from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
+from .aio_sharing import Share
 from .aio_states import States
 from .calls import batch, guarded, idempotent, watch, within
 from .errors import Denied, HoldfastError
@@ -28,6 +29,7 @@ from .locks import WORKERS
 from .manager import Registry
 from .namesakes import chosen_by
 from .options import given as given_options, lifetime
+from .outages import tell
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
 from .times import Time, in_seconds
@@ -82,6 +84,9 @@ class _Objects(Objects):
         return classes.get(type, classes[""])(line, None, make)
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
+        if self._line.proxy_types.pop(typeid.removeprefix("worker:"), None):
+            tell("the proxy type of '%s' is not used, because its methods would block the event loop. Await the "
+                 "exposed methods, or use holdfast.Manager", typeid)
         return self._make(typeid, given_options(args=list(args) or None, named=named or None))
 
     def _is_offered(self, typeid: str) -> bool:
@@ -111,6 +116,7 @@ class Manager(Registry, States, _Objects):
                  instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None) -> None:
         self._actors = OwnActors()
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
+        self._shares: List[Any] = []
         self._host: Any = None  # a private one
         self._given = b"" if address is None else given_key(authkey)
         settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
@@ -146,6 +152,15 @@ class Manager(Registry, States, _Objects):
         proxy = classes.get(proxy_type(at), classes[""])(self._line, None)
         proxy._found((at, None, Asked("", {}, None, self._line.session.begun)))
         return proxy
+
+    @chosen_by(share_or_namesake)
+    def share(self, name: str, instance: Any, *, exposed: Optional[Sequence[str]] = None) -> Share:
+        """Lets all clients call an instance of this process by a name: `async with m.share("bob", employee):`. Its
+        methods run one at a time, on this event loop. Fails with WrongType if the name is taken.
+
+        @param exposed: the names of the methods to share; by default all public methods
+        """
+        return Share(self, name, instance, exposed)
 
     @overload
     def actor(self, type: Type[A], key: Key) -> A: ...
@@ -194,16 +209,18 @@ class Manager(Registry, States, _Objects):
         """Connects, as `async with` does. After shutdown() a manager can be connected again, also in another loop."""
         if self._line.closed:
             self._line = Connection(self._line.settings)
+        self._line.proxy_types = dict(self._proxy_types)
         if self._line.settings.private:
             from . import aio_private, private
             self._host = await aio_private.on_thread(private.PrivateHost)
             self._line.at(addresses_of(self._host.bridge), self._host.key)
+            self._host.end_with(self._line, self._actors)
         try:
             await self._open()
-            if self._host is not None and self._office is not None:
+            if self._host is not None and self._has_callables:
                 await aio_private.work(self._host, None, type(self)._registered)
             if self._asks_workers:
-                await self._ask_workers()
+                self._line.offered = await self._offered()
         except BaseException:
             await self.shutdown()
             raise
@@ -222,17 +239,19 @@ class Manager(Registry, States, _Objects):
             line.at(line.settings.addresses, self._given)
             await line.open()
 
-    async def _ask_workers(self) -> None:
+    async def _offered(self) -> Tuple[str, ...]:
         try:
-            self._line.offered = tuple((await self._line.call(prefix_of(WORKERS), "offered", '"'))["classes"])
+            return tuple((await self._line.call(prefix_of(WORKERS), "offered", '"'))["classes"])
         except (LookupError, Denied):
-            pass  # no workers, at least for this user
+            return ()  # no workers, at least for this user
 
     async def join(self, timeout: Optional[Time] = None) -> None:
         """Does nothing: shutdown() waits."""
 
     async def shutdown(self) -> None:
         """Ends the session: the host releases what this program held."""
+        for share in self._shares[:]:
+            await asyncio.to_thread(share.close)
         if self._actors.are_running():
             await asyncio.to_thread(self._actors.close)
             self._actors.close()  # only the main thread can give SIGTERM its default action back

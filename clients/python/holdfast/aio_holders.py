@@ -1,7 +1,8 @@
 """Decides which task holds a lock.
 
 That is the task that calls the method. `shield`, `gather`, `create_task` and, before Python 3.12, `wait_for` run the
-resulting coroutine in a task of its own, which only stands in for the caller."""
+resulting coroutine in a task of its own, which only stands in for the caller. The hidden task of
+`wait_for(helper())` holds locks itself, and leaves them to the task that waits for it."""
 import asyncio
 import functools
 import sys
@@ -18,11 +19,13 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 
 class TaskHolder(Holder):
-    """A task. What it holds when it ends is released, unless a `with` block has it."""
+    """A task. What it holds when it ends is released, unless a `with` block or an heir has it."""
 
     def __init__(self, task: Any) -> None:
         super().__init__("a")
         self.has_ended = False
+        self.task = weakref.ref(task)
+        self.heir: Any = None  # the task that is in wait_for for this one
         self.waits: Dict[Any, LockId] = {}  # by the stand-in that waits for a condition
         self.lost_in_wait: Set[LockId] = set()  # the locks that a cancelled wait has not acquired again
         task.add_done_callback(self._free)
@@ -32,6 +35,7 @@ class TaskHolder(Holder):
 
     def acquired(self, claim: Claim, releasing: str, permits: int) -> None:
         """The running task has acquired something that only its holder can release."""
+        self.heir = _waiting_for(asyncio.current_task())
 
     def begin_wait(self, lock: LockId) -> None:
         """The running task begins to wait for a condition."""
@@ -49,10 +53,46 @@ class TaskHolder(Holder):
 
     def _free(self, task: Any) -> None:
         self.has_ended = True
-        for line, prefix, *release in self.left_behind():
-            if not line.closed:
-                self.cancel_waits((line, prefix))
-                line.free(prefix, *release)
+        heir, self.heir = self.heir, None
+        has_heir = heir is not None and not heir.done() and not task.cancelled() and _has_returned(task)
+        for lock, name, releasing, count in self.unreleased():
+            if not lock[0].closed:
+                self.cancel_waits(lock)
+                if has_heir:
+                    _holder_of(heir)._inherit(weakref.ref(task), lock, name, releasing, count)
+                else:
+                    lock[0].free(lock[1], releasing, '","args":[],"holder":"%s"' % name, count)
+
+    def _inherit(self, helper: Callable[[], Any], lock: LockId, name: str, releasing: str, count: int) -> None:
+        """A helper that outlives wait_for is a task of the program, whose locks end with it in every Python."""
+        self.heir = _waiting_for(self.task())
+        claim = Claim(lock, name, self.counts, Caller(self.name))
+        claim.inherited(releasing, count)
+
+        def check() -> None:
+            left = self.counts.get((lock, name, releasing), 0)
+            if helper() is not None and left and not self.has_ended and not lock[0].closed:
+                claim.count(releasing, -left)
+                for _ in range(left):
+                    claim.released()
+                lock[0].free(lock[1], releasing, '","args":[]' + claim.field, left)
+
+        lock[0].loop.call_soon(check)
+
+
+def _has_returned(task: Any) -> bool:
+    """Unlike exception(), this leaves asyncio its warning of an exception that nobody has retrieved."""
+    return getattr(task, "_exception", True) is None
+
+
+def _waiting_for(task: Any) -> Any:
+    """The task whose wait_for awaits this one; None if there is none, as always from Python 3.12 on."""
+    for callback, _ in getattr(task, "_callbacks", None) or ():
+        if isinstance(callback, functools.partial) and callback.func is getattr(asyncio.tasks, "_release_waiter", None):
+            for wake, _ in callback.args[0]._callbacks or ():
+                if isinstance(getattr(wake, "__self__", None), asyncio.Task):
+                    return wake.__self__
+    return None
 
 
 class _StandIn(TaskHolder):
@@ -61,6 +101,7 @@ class _StandIn(TaskHolder):
     def __init__(self, asker: TaskHolder, caller: Caller) -> None:
         self.name, self.counts = asker.name, asker.counts
         self.waits, self.lost_in_wait = asker.waits, asker.lost_in_wait
+        self.task = asker.task
         self._asker, self._caller = asker, caller
 
     def caller(self) -> Caller:
@@ -74,6 +115,7 @@ class _StandIn(TaskHolder):
         a timeout around `shield`. A task that is awaited lives until its callbacks have run, which is later."""
         task, was_too_late = weakref.ref(asyncio.current_task()), self._asker.has_ended
         line, prefix = claim.lock
+        self._asker.heir = _waiting_for(self._asker.task())
 
         def check() -> None:
             if (was_too_late or task() is None and not self._asker.has_ended) and not line.closed:
@@ -89,7 +131,10 @@ _tasks: "weakref.WeakKeyDictionary[Any, TaskHolder]" = weakref.WeakKeyDictionary
 
 def running_holder() -> TaskHolder:
     """The holder for which the running task acts."""
-    task = asyncio.current_task()
+    return _holder_of(asyncio.current_task())
+
+
+def _holder_of(task: Any) -> TaskHolder:
     holder = _tasks.get(task)
     if holder is None:
         holder = _tasks[task] = TaskHolder(task)

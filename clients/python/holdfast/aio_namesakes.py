@@ -7,7 +7,7 @@ from .aio_proxies import Remote
 from .aio_proxy import Found, Proxy
 from .calls import within
 from .errors import Denied, HoldfastError
-from .namesakes import ASKING_S, NO_ACTOR, Args, Method, Named, actor_meant, has_code, is_missing
+from .namesakes import ASKING_S, NO_ACTOR, Args, Method, Named, actor_meant, has_code, is_for_share, is_missing
 from .proxy import MOST_MADE
 from .values import Reference
 
@@ -34,6 +34,15 @@ def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> A
     if not args and not named:  # a list of classes may be empty, and then the program expects a coroutine
         return _made(own)
     return _namesake_or(TypeError("run_actors takes classes that extend holdfast.Actor; pass only these"), own)
+
+
+def share_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    own = manager._hosted(method.__name__, args, named)
+    if not is_for_share(method, args, named):
+        return _namesake_or(TypeError("share takes a name and an instance, as in share('bob', employee)"), own)
+    share = method(manager, *args, **named)
+    share._namesake = own
+    return share
 
 
 def states_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:

@@ -34,6 +34,7 @@ class Claim:
     ends_with: str = ""  # the operation that ends its block; empty if it has none
     place: Optional[Place] = None  # of the frame that has entered its block
     times: int = 1  # a loop may acquire permits that others release
+    is_inherited: bool = False
 
     @property
     def field(self) -> str:
@@ -59,6 +60,17 @@ class Claim:
                 _claims.setdefault(self.lock, []).append(self)
                 if not self.ends_with:
                     self._loosen()
+
+    def inherited(self, releasing: str, count: int) -> None:
+        """Its caller takes over what an ended holder has acquired under this name."""
+        with _guard:
+            for each in _of(self.lock):
+                if each.name == self.name and not each.ends_with:
+                    each._forget()
+            self.count(releasing, count)
+            self.times, self.is_inherited = count, True
+            _claims.setdefault(self.lock, []).append(self)
+            self._loosen()
 
     def released(self) -> None:
         """Ends this claim, or else the latest with its name. A block may release its lock for a while."""
@@ -111,6 +123,9 @@ class Holder:
         """For a call of this operation by the running code."""
         caller, claims = self.caller(), _of(lock)
         own = _continued(caller, claims, may_inherit)
+        if own is not None and own.is_inherited and not any(key[:2] == (lock, own.name) for key in list(own.counts)):
+            own._forget()  # one call has released several permits
+            return self.claim(lock, op, may_inherit)
         if own is not None:
             return Claim(lock, own.name, own.counts, caller)
         if op.startswith(("acquire", "lease", "token")) and any(each.name == self.name for each in claims):
@@ -141,10 +156,15 @@ class Holder:
 
     def left_behind(self) -> Iterator[Tuple[Any, str, str, str, int]]:
         """At its end, what nobody else can release: each connection, prefix, operation, rest of the call, and count."""
+        for lock, name, op, count in self.unreleased():
+            yield (*lock, op, '","args":[],"holder":"%s"' % name, count)
+
+    def unreleased(self) -> Iterator[Tuple[LockId, str, str, int]]:
+        """The same as each lock, holder's name, operation and count."""
         for (lock, name, op), count in self.counts.copy().items():
             count -= sum(each.name == name and each.ends_with == op and each.is_open_block() for each in _of(lock))
             if count > 0:
-                yield (*lock, op, '","args":[],"holder":"%s"' % name, count)
+                yield lock, name, op, count
 
 
 def _place(frame: Optional[FrameType]) -> Optional[Place]:

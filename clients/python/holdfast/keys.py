@@ -1,4 +1,6 @@
 """Where a program has its key from, and what belongs to it."""
+import hashlib
+import hmac
 import os
 import re
 from typing import Union
@@ -37,3 +39,10 @@ def trimmed(key: bytes) -> bytes:
     except UnicodeDecodeError:
         pass  # random bytes
     return re.sub(rb"\r?\n\Z", b"", key)
+
+
+def key_of_program() -> bytes:
+    """The key of private hosts. All processes that this program starts with multiprocessing can make it, too."""
+    from multiprocessing import process
+    secret = bytes(process.current_process().authkey)
+    return hmac.new(secret, b"holdfast private host", hashlib.sha256).hexdigest().encode()

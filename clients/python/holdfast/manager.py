@@ -1,7 +1,10 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
+import functools
+import importlib
+import weakref
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
-from typing import Set, cast, overload
+from typing import List, Set, cast, overload
 
 from ._operations import HostOperations
 from .actor_names import Key, actor_at
@@ -10,13 +13,13 @@ from .calls import guarded
 from .errors import BadArguments, Denied
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .locks import WORKERS, acting_barrier
-from .namesakes import actor_or_namesake, chosen_by, run_or_namesake
+from .namesakes import actor_or_namesake, chosen_by, run_or_namesake, share_or_namesake
 from .objects import Objects
 from .options import given as given_options, lifetime
 from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxies import Remote
-from .proxy import HOST, Asked, Life, Proxy, classes, connected, named, proxy_of
+from .proxy import HOST, Asked, Life, Proxy, adapted, classes, connected, move_guests, named, proxy_of, proxy_types
 from .states import States
 from .sync import Connection
 from .times import Time, in_seconds
@@ -26,6 +29,7 @@ from .values import Reference, encoded
 if TYPE_CHECKING:
     from .actors import Actor
     from .holds import Watched
+    from .sharing import Share
 
 A = TypeVar("A", bound="Actor")
 M = TypeVar("M", bound="Manager")
@@ -49,14 +53,16 @@ class _Objects(Objects):
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         try:
-            return self._make(typeid, given_options(args=list(args) or None, named=named or None))
+            made = self._make(typeid, given_options(args=list(args) or None, named=named or None))
         except BadArguments as unknown:
             if args or named or self._name is not None:
                 raise
             try:
-                return _found(self._line, typeid)
+                made = _found(self._line, typeid)
             except LookupError:
                 raise unknown from None
+        self._line.has_hosted = True
+        return adapted(made, typeid)
 
     def _is_offered(self, typeid: str) -> bool:
         """Whether a worker has a class of this name."""
@@ -90,7 +96,10 @@ def _workers_first(kind: type, typeid: str) -> Callable[..., Any]:
     def make(self: Any, /, *args: Any, **named: Any) -> Any:
         if self._is_offered(typeid):
             return self._hosted("worker:" + typeid, args, named)
-        return self._hosted(typeid, args, named) if usual is None else usual(self, *args, **named)
+        if usual is None:
+            return self._hosted(typeid, args, named)
+        made = usual(self, *args, **named)
+        return adapted(made, typeid) if type(made) in classes.values() else made
     return make
 
 
@@ -98,6 +107,8 @@ class Registry:
     """A manager class, and what was registered with it."""
 
     _office: Any = None  # the manager class of multiprocessing that has it
+    _has_callables = False  # and so needs a worker
+    _proxy_types: Dict[str, Any] = {}  # of all that it has registered; None if it was given none
     _named: Any  # the class of what named() returns
     _asks_workers = False  # whether it has registered the name of a type of the host, without a callable
 
@@ -107,20 +118,27 @@ class Registry:
                  create_method: bool = True) -> None:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
-        if callable is None:
+        from multiprocessing.managers import SyncManager
+        importlib.import_module("holdfast.registered")
+        if "_office" not in vars(cls):
+            cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
+        before = cls._office._registry.get(typeid)  # a client's declaration does not replace what a worker needs
+        if callable is not None or before is None or before[0] is None and (proxytype or exposed or method_to_typeid):
+            cls._office.register(typeid, callable, proxytype, exposed, method_to_typeid, create_method)
+        cls._proxy_types = {**cls._proxy_types, typeid: proxytype}
+        proxy_types[typeid] = proxytype or proxy_types.get(typeid)
+        cls._has_callables |= callable is not None
+        standard = vars(SyncManager)["_registry"].get(typeid, [None])[0]
+        is_own_proxy = proxytype is not None and getattr(proxytype, "__module__", "") != SyncManager.__module__
+        if callable is None or callable is standard and is_own_proxy:
             if create_method and (typeid in classes or hasattr(Objects, typeid)) and typeid != "Barrier":
                 cls._asks_workers = True  # every worker offers Barrier, for those with an action
                 cls._named = type("Named", (cls._named,), {typeid: _workers_first(cls._named, typeid)})
                 setattr(cls, typeid, _workers_first(cls, typeid))
-            elif create_method and (typeid == "actor" or typeid in vars(States)):
+            elif create_method and (typeid in ("actor", "share") or typeid in vars(States)):
                 # the program means a class or an object of its own
                 setattr(cls, typeid, lambda self, /, *args, **named: self._hosted(typeid, args, named))
             return  # such a name is looked for when it is called
-        from multiprocessing.managers import SyncManager
-        if "_office" not in vars(cls):
-            cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
-        cls._office.register(typeid, callable, None, exposed, method_to_typeid, create_method)
-        standard = vars(SyncManager)["_registry"].get(typeid, [None])[0]
         if create_method and callable is not standard and (hasattr(cls, typeid) or typeid in classes):
             def make(self: Any, /, *args: Any, **named: Any) -> Any:
                 return self._hosted("worker:" + typeid, args, named)
@@ -160,6 +178,7 @@ class Manager(Registry, States, _Objects):
         """
         self._actors = OwnActors()
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
+        self._shares: List["Share"] = []
         self._host: Any = None
         if address is None:
             from .private import PrivateHost
@@ -179,8 +198,11 @@ class Manager(Registry, States, _Objects):
                 self._line.close()  # a host of an earlier version may have the key with all that is around it
                 self._line = connected(Connection, settings._replace(key=given))
                 self._line.open()
-            if self._host is not None and self._office is not None:
-                self._host.work(None, type(self)._registered)
+            self._line.manager, self._line.registry = weakref.ref(self), type(self)
+            if self._host is not None:
+                self._host.end_with(self._line, self._actors)
+                if self._has_callables:
+                    self._host.work(None, type(self)._registered)
         except BaseException:
             self.shutdown()
             raise
@@ -205,7 +227,17 @@ class Manager(Registry, States, _Objects):
 
     def find(self, name: str) -> Any:
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
-        return _found(self._line, name)
+        return adapted(_found(self._line, name))
+
+    @chosen_by(share_or_namesake)
+    def share(self, name: str, instance: Any, *, exposed: Optional[Sequence[str]] = None) -> "Share":
+        """Lets all clients call an instance of this process by a name: `with m.share("bob", employee):`. Its methods
+        run one at a time, on a background thread. Fails with WrongType if the name is taken.
+
+        @param exposed: the names of the methods to share; by default all public methods
+        """
+        from .sharing import Share
+        return Share(self._line, self._shares, name, instance, exposed)._wait()
 
     @overload
     def actor(self, type: Type[A], key: Key) -> A: ...
@@ -251,7 +283,16 @@ class Manager(Registry, States, _Objects):
     def connect(self) -> None:
         """Does nothing: a manager is connected from the beginning."""
 
-    start = connect
+    def start(self, initializer: Optional[Callable[..., Any]] = None, initargs: Iterable[Any] = ()) -> None:
+        """Gives a private host the classes that were registered after the manager was made. Their process runs the
+        initializer first. Call it before you make objects of these classes."""
+        if initializer is not None and not callable(initializer):
+            raise TypeError("initializer must be a callable")
+        if initializer is not None and self._host is None:
+            raise ValueError("only a private host runs an initializer; call it in the module of the host's worker")
+        if self._host is not None and self._has_callables:
+            self._host.renew_objects(self._line, type(self)._registered,
+                                     initializer and functools.partial(initializer, *initargs))
 
     def join(self, timeout: Optional[Time] = None) -> None:
         """Does nothing: shutdown() waits."""
@@ -260,16 +301,21 @@ class Manager(Registry, States, _Objects):
         """Ends the session: the host releases what this program held. Ends a private host."""
         try:
             with self._line.leaving_to_others():  # the calls and tasks that finish may use this manager
+                for share in self._shares[:]:
+                    share.close()
                 self._actors.close()
         finally:
             self._line.close()
         if self._host is not None:
             self._host.stop()
+        else:
+            move_guests(self._line)
 
     def __repr__(self) -> str:
         return "<%s at %s%s>" % (type(self).__name__, self._line.settings, ", closed" if self._line.closed else "")
 
     def __enter__(self: M) -> M:
+        Manager.start(self)
         return self
 
     def __exit__(self, *error: Any) -> None:

@@ -56,6 +56,19 @@ def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> A
     return method(manager, *args, **named) if own is None else own
 
 
+def share_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    is_own = is_for_share(method, args, named) and not manager._is_offered("share")
+    own = None if is_own else _namesake(manager, method, args, named)
+    return method(manager, *args, **named) if own is None else own
+
+
+def is_for_share(method: Method, args: Args, named: Named) -> bool:
+    try:
+        return isinstance(inspect.signature(method).bind(None, *args, **named).arguments["name"], str)
+    except TypeError:
+        return False
+
+
 def states_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
     own = None
     if not has_code(args, named):

@@ -2,8 +2,6 @@
 
 It needs no thread in the program, which may fork. Ctrl-C reaches neither it nor its workers: the program decides."""
 import contextlib
-import hashlib
-import hmac
 import importlib.util
 import json
 import multiprocessing
@@ -15,21 +13,19 @@ import subprocess
 import sys
 import tempfile
 import time
-from multiprocessing import process
 from typing import Any, Dict, List, Optional, Tuple
 
 from . import private_workers
+from ._operations import PoolOperations
+from .keys import key_of_program as key_of_program
+from .locks import WORKERS
+from .private_users import Users
 from .processes import forget, stop_at_exit
+from .values import Reference
 
 START_S = 60.0
 END_S = 5.0
 FRAME_BYTES = 1 << 30  # the most that a host allows: only its memory limits the values of its own program
-
-
-def key_of_program() -> bytes:
-    """The key of private hosts. All processes that this program starts with multiprocessing can make it, too."""
-    secret = bytes(process.current_process().authkey)
-    return hmac.new(secret, b"holdfast private host", hashlib.sha256).hexdigest().encode()
 
 
 def command() -> List[str]:
@@ -59,6 +55,9 @@ class PrivateHost:
         self.directory = tempfile.mkdtemp(prefix="holdfast-")
         self.workers: List[Any] = []  # processes: supervisors of those that run functions, and those with objects
         self.functions = 0  # how many run functions
+        self.registry: Dict[str, Any] = {}  # what the process with the objects has got
+        self.initializer: Any = None  # of that process
+        self.is_stopped = False
         settings, said, log = (pathlib.Path(self.directory, name) for name in ("settings.json", "said", "log"))
         settings.write_text(json.dumps({"limits": {"bridge": {"frameBytes": FRAME_BYTES}}}))
         with open(said, "wb") as output, open(log, "wb") as errors:  # a pipe would need a thread that reads it
@@ -87,6 +86,29 @@ class PrivateHost:
         answer: Dict[str, str] = json.loads(line[len(b"READY "):])
         return answer
 
+    def end_with(self, line: Any, actors: Any) -> None:
+        """Stops when the program has forgotten this connection, which its manager and all its proxies have."""
+        Users(line, self, actors)
+
+    def renew_objects(self, line: Any, office: Any, initializer: Any) -> None:
+        """Replaces the process for objects if it lacks a class or this initializer, unless it is in use."""
+        if initializer is None and office()._registry == self.registry:
+            return
+        if line.has_hosted and self.registry or self.pid != os.getpid() or self.is_stopped:
+            if initializer is not None:
+                raise multiprocessing.ProcessError("the manager has started already; call start() before you use it")
+            return
+        pool: PoolOperations[Any] = PoolOperations(line, Reference("pool", WORKERS, 0))
+        for before in [each for each in self.workers if each.name == private_workers.OBJECTS]:
+            attached = [each for each in pool.offered()["workers"] if each["name"] == "objects-%d" % before.pid]
+            before.kill()
+            before.join()
+            self.workers.remove(before)
+            for each in attached:
+                pool.lost(each["number"], START_S)
+        self.initializer = initializer or self.initializer
+        self.work(None, office)
+
     def work(self, processes: Optional[int], office: Any = None) -> None:
         """Starts processes that run functions, or one that has the objects of a manager class. Waits until they are
         attached."""
@@ -97,7 +119,9 @@ class PrivateHost:
         ready, attached = multiprocessing.Pipe(False)
         with attached:
             if office is not None:
-                self.workers.append(private_workers.start_objects(self.python, self.key, attached, office))
+                self.registry = dict(office()._registry)
+                self.workers.append(private_workers.start_objects(self.python, self.key, attached, office,
+                                                                  self.initializer))
                 return ready, 1
             wanted = max(0, (processes or os.cpu_count() or 1) - self.functions)
             if wanted:
@@ -118,7 +142,7 @@ class PrivateHost:
         """Ends the host and its workers. In another process than the one that started it, does nothing."""
         if self.pid != os.getpid():
             return
-        forget(self.stop)
+        self.is_stopped = True
         for worker in self.workers:
             worker.terminate()
         for worker in self.workers:
@@ -131,3 +155,4 @@ class PrivateHost:
         self.process.kill()  # it has nothing to keep
         self.process.wait()
         shutil.rmtree(self.directory, ignore_errors=True)
+        forget(self.stop)

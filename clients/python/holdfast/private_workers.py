@@ -8,20 +8,27 @@ import threading
 from multiprocessing import connection, process
 from typing import Any, Callable, Dict, List, Set
 
+from .private_users import count_this_process_out
+from .proxy import proxy_types
+
+OBJECTS = "holdfast-objects"
 POOL = "holdfast-pool"
 SUBSTITUTE = "holdfast-substitute"  # the name of a process that takes the place of one which waits for a pool
 
 
 def start_functions(at: str, key: bytes, attached: Any, count: int) -> Any:
     """Starts a process that keeps so many others running. Each of the first ones tells `attached` when it is."""
-    return _started("holdfast-supervisor", _supervise, at, key, attached, count)
+    return _started("holdfast-supervisor", _supervise, at, key, attached, count,
+                    {typeid: each for typeid, each in proxy_types.items() if _can_be_sent(each)})
 
 
-def start_objects(at: str, key: bytes, attached: Any, office: Any) -> Any:
+def start_objects(at: str, key: bytes, attached: Any, office: Any, initializer: Any) -> Any:
     """Starts the process that has the objects of a manager class."""
-    if _can_be_sent(office()._registry):  # what the program registers when it runs, a new process does not have
-        office = office()._registry
-    return _started("holdfast-objects", _objects, at, key, attached, office)
+    registry = {typeid: entry if _can_be_sent(entry[3]) else (*entry[:3], None)
+                for typeid, entry in office()._registry.items()}
+    if _can_be_sent(registry):  # what the program registers when it runs, a new process does not have
+        office = registry
+    return _started(OBJECTS, _objects, at, key, attached, office, initializer)
 
 
 def _started(name: str, target: Callable[..., None], *arguments: Any) -> Any:
@@ -35,8 +42,8 @@ class _Supervisor:
 
     It is a process with one thread, because only there it is safe to fork."""
 
-    def __init__(self, at: str, key: bytes) -> None:
-        self.at, self.key = at, key
+    def __init__(self, at: str, key: bytes, types: Dict[str, Any]) -> None:
+        self.at, self.key, self.types = at, key, types
         self.asks: Dict[Any, Any] = {}  # by process: where it says whether it needs a substitute, or is dismissed
         self.lending: Set[Any] = set()  # the processes that do
         self.substitutes: Dict[Any, Any] = {}  # by the process whose place they take
@@ -44,7 +51,7 @@ class _Supervisor:
     def start(self, name: str, attached: Any = None) -> Any:
         heard, asks = multiprocessing.Pipe()
         with asks:
-            started = _started(name, _functions, self.at, self.key, attached, asks)
+            started = _started(name, _functions, self.at, self.key, attached, asks, self.types)
         self.asks[started] = heard
         return started
 
@@ -71,13 +78,14 @@ class _Supervisor:
                 self.asks[self.substitutes.pop(worker)].send(None)  # on Windows, terminate() would lose its call
 
 
-def _supervise(at: str, key: bytes, attached: Any, count: int) -> None:
+def _supervise(at: str, key: bytes, attached: Any, count: int, types: Dict[str, Any]) -> None:
+    count_this_process_out()
     _leave_signals_to_program()
     ended: List[int] = []
     signal.signal(signal.SIGTERM, lambda number, frame: ended.append(number))
     process.current_process().daemon = False  # it may have children, because they end with it
     parent: Any = process.parent_process()
-    supervisor = _Supervisor(at, key)
+    supervisor = _Supervisor(at, key, types)
     try:
         with attached:
             for _ in range(count):
@@ -147,9 +155,10 @@ class _Substitute:
         self.asks.send(False)
 
 
-def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
+def _functions(at: str, key: bytes, attached: Any, asks: Any, types: Dict[str, Any]) -> None:
     worker: Any = importlib.import_module("holdfast.workers")  # which has no types
     _become_worker(worker)
+    worker.proxy_types.maps += [types, proxy_types]
     functions = worker.Functions(worker.Host(at, key), "pool-%d" % os.getpid(), {})
     functions.declines = False  # no worker will come that has more than this one
     worker.own_pools.clear()  # those of the parent, after a fork
@@ -165,10 +174,14 @@ def _leave_when_dismissed(functions: Any, asks: Any) -> None:
     functions.leave()
 
 
-def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:
+def _objects(at: str, key: bytes, attached: Any, office: Any, initializer: Any) -> None:
+    count_this_process_out()
     worker: Any = importlib.import_module("holdfast.workers")
     _become_worker(worker)
     host = worker.Host(at, key)
+    worker.proxy_types.maps.append(proxy_types)
+    if initializer is not None:
+        initializer()
     registry, classes = worker.of_registry(office if isinstance(office, dict) else office()._registry)
     objects = worker.Objects(host, "objects-%d" % os.getpid(), worker.with_pool(host, registry), classes, ())
     objects.declines = False

@@ -14,6 +14,7 @@ from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Opti
 
 from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
                      Unavailable, Unknown, add_attributes, error_of)
+from .raised import as_raised
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
@@ -316,6 +317,8 @@ class Session:
             if call.bound and (came_late(call.error)
                                or call.life == SEVERAL and isinstance(call.error, (NoSuchObject, ObjectGone))):
                 call.error = Replaced("%s was repeated, and its object is gone; it may have run before" % call)
+            if type(call.error) is Failed and (call.life or "/" not in call.name):  # an actor has its own rules
+                call.error = as_raised(call.error, self.opener)
         else:
             body = call.body = frame["body"]
             if "confirm" in body if self.confirms else call.op in TAKING:

@@ -2,6 +2,7 @@
 
 The classes they extend add what Python lacks: each operation of the type, by its own name."""
 # mypy: disable-error-code="no-any-return,override,misc"
+from abc import ABCMeta
 from collections.abc import MutableMapping, MutableSequence, MutableSet
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
@@ -417,7 +418,7 @@ class Workers(operations.PoolOperations[V]):
     __slots__ = ()
 
 
-class Remote(Proxy):
+class Remote(Proxy, metaclass=ABCMeta):
     """An object of somebody's own class. Its methods are those of the class."""
 
     __slots__ = ()
@@ -450,7 +451,7 @@ class _Method:
     def __init__(self, object: Remote, name: str) -> None:
         self.object, self.name = object, name
 
-    def __call__(self, *args: Any, **named: Any) -> Any:
+    def __call__(self, /, *args: Any, **named: Any) -> Any:
         if not named:
             return self.object._call(self.name, *args)
         return self.object._send(self.name, encoded_named(args, named))

@@ -1,12 +1,13 @@
 """What all proxies have in common. A proxy is the object's name and the way there; the object lives in the host."""
 import os
+import pickle
 import sys
 import weakref
-from typing import Any, Dict, Optional, Tuple, Type, TypeVar
+from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
-from .keys import key_of
+from .keys import key_of, key_of_program
 from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
 from .sync import Connection
@@ -15,7 +16,9 @@ from .versions import came_late
 
 P = TypeVar("P", bound="Proxy")
 
-lines: "weakref.WeakSet[Any]" = weakref.WeakSet()  # the connections of this process
+lines: "weakref.WeakValueDictionary[str, Any]" = weakref.WeakValueDictionary()  # of this process, the oldest first
+proxy_types: Dict[str, Any] = {}  # what all manager classes have registered, by typeid; None if it has no proxy type
+adapters: List[Callable[..., Any]] = []  # registered.py adds itself. It is imported only by programs that need it
 classes: Dict[str, Type["Proxy"]] = {}  # of proxies, by the type of their object
 HOST = Reference("", "", 0)  # what the operations of the host itself are called at
 HOST_PREFIX = prefix_of(None)
@@ -70,6 +73,11 @@ class Asked:
 def say_why(at: Reference, op: str, error: HoldfastError) -> bool:
     """An object is gone for good. @return false"""
     if at.name[:1] == "~" and isinstance(error, NoSuchObject):
+        if at.type not in classes:
+            raise NoSuchObject(
+                "%s() did not run: this %s is gone. An object without a name ends when it is dropped, and when the "
+                "worker or other process that has it ends or loses its connection. Make a new object"
+                % (op, at.type)) from None
         raise NoSuchObject(
             "%s() did not run: objects without a name live in the memory of their host, which was restarted or has "
             "dropped this one. Make a new object, or use one with a name" % op) from None
@@ -183,8 +191,15 @@ class Proxy:
                             "make a Manager there")
         key = settings.key if _is_spawning() else b""  # stays out of all other pickles
         at = self._holdfast_reference()
-        return _opened, (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation, self._asked,
-                         INCARNATION in self._tail)
+        self._line.pickled.add(True)
+        parts = (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation, self._asked,
+                 INCARNATION in self._tail)
+        if _is_spawning():  # the child lacks what the program has registered while it ran
+            return _opened, (*parts, "", {typeid: each for typeid, each in proxy_types_of(self._line).items()
+                                          if can_be_pickled(each)}, adapters)
+        # Earlier versions cannot open a pickle that names its connection, so it does that only if it has to.
+        usual = _lines_to(settings)[:1]
+        return _opened, (*parts, self._line.ident) if usual and usual[0].ident != self._line.ident else parts
 
     def __deepcopy__(self, memo: Any) -> Any:
         return self._getvalue()
@@ -238,37 +253,83 @@ def pinned(proxy: P) -> P:
     return proxy._with(_at=at, _tail=proxy._tail + INCARNATION + str(at.incarnation), _asked=None)
 
 
+def can_be_pickled(value: Any) -> bool:
+    try:
+        pickle.dumps(value)
+        return True
+    except Exception:  # such as a class that a function has made
+        return False
+
+
+def proxy_types_of(line: Any) -> Dict[str, Any]:
+    """Those that the manager of this connection has registered. A child process may have no manager."""
+    return proxy_types if line.registry is None else line.registry._proxy_types
+
+
+def adapted(proxy: Proxy, typeid: Optional[str] = None) -> Any:
+    """With the proxy type that the program has registered. @param typeid: by which the program has asked for it"""
+    return adapters[0](proxy, typeid) if adapters and proxy_types_of(proxy._line) else proxy
+
+
+def open_lines() -> List[Any]:
+    return [line for line in (each() for each in lines.valuerefs()) if line is not None and not line.closed]
+
+
+def _lines_to(settings: Settings) -> List[Any]:
+    """Those of managers come first."""
+    return sorted((line for line in open_lines()
+                   if (line.settings.addresses, line.settings.user) == (settings.addresses, settings.user)),
+                  key=lambda line: line.registry is None)
+
+
+def move_guests(closed: Any) -> None:
+    """Gives another connection to the unpickled proxies that have only borrowed this one."""
+    for guest in [each() for each in closed.guests.valuerefs()]:
+        if guest is not None:
+            line = line_of(closed.settings)
+            object.__setattr__(guest, "_line", line)
+            line.guests[id(guest)] = guest
+    closed.guests.clear()
+
+
 def line_of(settings: Settings) -> Any:
     """This process's connection to that host."""
-    for line in list(lines):
-        if not line.closed and (line.settings.addresses, line.settings.user) == (settings.addresses, settings.user):
-            return line
+    for line in _lines_to(settings):
+        return line
     return connected(Connection, settings if settings.key else settings._replace(key=_own_key(settings)))
 
 
 def _own_key(settings: Settings) -> bytes:
     """The key for a proxy that came without one, as they all do but for those of a new process."""
     if settings.private:
-        from .private import key_of_program
         return key_of_program()
     return key_of(None)
 
 
 def connected(connection: Any, settings: Settings) -> Any:
     """A new connection, whose proxies come from here."""
-    def proxies(at: Reference) -> Proxy:
-        return pinned(proxy_of(line, at))
+    def proxies(at: Reference) -> Any:
+        return adapted(pinned(proxy_of(own() or line_of(settings), at)))
     line = connection(settings, Opener(proxies, settings.instances))
-    lines.add(line)
+    own = weakref.ref(line)  # without a cycle, a private host ends as soon as its last proxy does
+    lines[line.ident] = line
     return line
 
 
 def _opened(settings: Settings, type: str, name: str, incarnation: int, asked: Optional[Asked] = None,
-            is_pinned: bool = False) -> Proxy:
-    line, at = line_of(settings), Reference(type, name, incarnation)
+            is_pinned: bool = False, ident: str = "", types: Optional[Dict[str, Any]] = None,
+            imported: Any = None) -> Proxy:
+    """@param imported: only makes the pickle import the adapters"""
+    proxy_types.update(types or {})
+    line, at = lines.get(ident), Reference(type, name, incarnation)
+    if line is None or line.closed:
+        line = line_of(settings)
     if asked is not None:
-        return named(line, at, asked)
-    return pinned(proxy_of(line, at)) if is_pinned else proxy_of(line, at)
+        proxy = named(line, at, asked)
+    else:
+        proxy = pinned(proxy_of(line, at)) if is_pinned else proxy_of(line, at)
+    line.guests[id(proxy)] = proxy
+    return proxy
 
 
 def _is_spawning() -> bool:

@@ -10,8 +10,9 @@ import socket
 import sys
 import threading
 import time
+import weakref
 from collections import deque
-from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Deque, Iterator, List, Optional, Set, Tuple
 
 from .backoff import backoff_pause
 from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
@@ -46,6 +47,12 @@ class Connection:
         self.settings, self.opener, self.is_spare = settings, opener, is_spare
         self.closed = False
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
+        self.ident = os.urandom(8).hex()  # by which a pickled proxy finds it again
+        self.manager: Callable[[], Any] = lambda: None  # a weak reference
+        self.registry: Any = None  # the class of that manager
+        self.has_hosted = False  # whether that manager has asked for an object of a worker
+        self.pickled: Set[bool] = set()  # not empty once one of its proxies was
+        self.guests: Any = weakref.WeakValueDictionary()  # unpickled proxies, which may be of another manager
         self._begin()
         connections.add(self)
 
@@ -77,6 +84,10 @@ class Connection:
         self.leaving = False  # whether a closed connection still says goodbye
         self.keeper = Keeper(self)
         self.told: Deque[Callable[[], None]] = deque()  # callbacks that are due
+
+    def __del__(self) -> None:
+        if self.settings.private and self.stream is not None:  # to forget such a manager is a proper way to end it
+            self.stream.close()
 
     def forked(self) -> None:
         """In a child: the connection is the parent's. It is closed here without a word to the host."""

@@ -81,7 +81,12 @@ class _StandInWriter(pickle.Pickler):
         return "%s %s" % value.origin if isinstance(value, type) and issubclass(value, _StandIn) else None
 
 
-def _opened(item: Any, opener: Opener) -> Any:
+def with_stand_ins(data: bytes) -> Any:
+    """What is in a pickle, with a stand-in for each instance."""
+    return _StandInReader(io.BytesIO(data)).load()
+
+
+def opened_apart(item: Any, opener: Opener) -> Any:
     """The item for which these stand-ins stand; Unreadable if it cannot be opened."""
     try:
         out = io.BytesIO()
@@ -126,7 +131,7 @@ class Unopened:
     def _parts(self, call: Any) -> Optional[List[Dict[str, Any]]]:
         """A dict for each item of the answer; None if it is not the answer of a queue."""
         try:
-            answer = _StandInReader(io.BytesIO(binascii.a2b_base64(call.body["pickle"]))).load()
+            answer = with_stand_ins(binascii.a2b_base64(call.body["pickle"]))
         except Exception:
             return None
         parts = answer if type(answer) is list else [answer]
@@ -134,7 +139,7 @@ class Unopened:
             parts = [{"item": item} for item in parts]
         elif not all(type(part) is dict and {"id", "item", "count"} <= part.keys() for part in parts):
             return None
-        return [{**part, "item": _opened(part["item"], self._opener)} for part in parts]
+        return [{**part, "item": opened_apart(part["item"], self._opener)} for part in parts]
 
     def _note(self, queue: Tuple[str, int], arguments: Tuple[Any, ...]) -> None:
         with self._lock:

@@ -38,6 +38,7 @@ _DATA: Dict[str, Tuple[str, ...]] = {
     "pathlib": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
     "pathlib._local": ("PosixPath", "PurePosixPath", "PureWindowsPath", "WindowsPath"),
     "pydantic_core._pydantic_core": ("MultiHostUrl", "TzInfo", "Url"),  # each datetime that it parses has a TzInfo
+    "threading": ("BrokenBarrierError",),
     "time": ("struct_time",),
     "types": ("SimpleNamespace",),
     "urllib.parse": ("DefragResult", "ParseResult", "SplitResult"),
@@ -169,6 +170,9 @@ class Opener:
         outer = self
 
         def rebuild(function: Any, token: _Token, serializer: str, keywords: Any) -> Any:
+            kind, star, incarnation = token.typeid.rpartition("*")
+            if star:  # as a worker wrote it, in a value that the host could not take apart
+                return proxies(Reference(kind, token.id, int(incarnation)))
             if function is not proxy:
                 raise pickle.UnpicklingError("the value has a proxy of another manager, '%s'" % token.typeid)
             return proxies(Reference(token.typeid, token.id, token.address))

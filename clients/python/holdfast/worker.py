@@ -58,6 +58,7 @@ from .offers import *
 from .option_files import *
 from .pickles import *
 from .pools import *
+from .proxies import *
 from .readiness import *
 from .supervisor import *
 from .tasks import *
@@ -66,7 +67,7 @@ from .tasks import *
 sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
 '''
 
-_MODULES["holdfast_worker.base"] = 69, r'''
+_MODULES["holdfast_worker.base"] = 70, r'''
 """What all workers do: they attach, attach again, and leave."""
 # mypy: ignore-errors
 import os
@@ -114,6 +115,9 @@ class Worker:
         """Starts to take calls; the worker has a new id."""
         raise NotImplementedError
 
+    def detached(self) -> None:
+        """The host has lost this worker."""
+
     def hear(self, news):
         """The host says something that needs no answer."""
         raise NotImplementedError
@@ -141,7 +145,9 @@ class Worker:
                     why = str(error).strip() or "the connection has ended"
                     say("holdfast worker %s is not attached to %s:%d, and tries again: %s"
                         % ((self.name,) + self.host.address + (why,)))
-            self.id = None
+            if self.id is not None:
+                self.id = None
+                self.detached()
             time.sleep(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
             pauses += 1
 
@@ -185,7 +191,7 @@ class Worker:
         """Takes calls, over a connection of its own, until the worker has another id."""
         while self.id == worker:
             try:
-                with Link(self.host) as link:
+                with Link(self.host, makes_proxies=True) as link:
                     self.work(Taker(link, worker, thread))
                     return
             except (OSError, EOFError):
@@ -202,7 +208,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 205, r'''
+_MODULES["holdfast_worker.calls"] = 211, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -278,7 +284,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.dev"] = 281, r'''
+_MODULES["holdfast_worker.dev"] = 287, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -416,7 +422,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 419, r'''
+_MODULES["holdfast_worker.forks"] = 425, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -477,7 +483,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 480, r'''
+_MODULES["holdfast_worker.functions"] = 486, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -600,7 +606,34 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 603, r'''
+_MODULES["holdfast_worker.garbage"] = 609, r'''
+"""Frees objects that are part of a cycle, as each SQLite connection is. An idle process would never collect them."""
+import gc
+import threading
+import time
+
+SHORTEST_REST_S = 0.1
+REST_FACTOR = 50  # the pause after a collection, as a multiple of the time that it took
+
+
+class Collector:
+    def __init__(self) -> None:
+        self._is_due = threading.Event()
+        threading.Thread(target=self._run, daemon=True).start()
+
+    def collect_soon(self) -> None:
+        self._is_due.set()
+
+    def _run(self) -> None:
+        while self._is_due.wait():
+            time.sleep(SHORTEST_REST_S)  # threads that are ending may still have an object
+            self._is_due.clear()
+            began = time.thread_time()
+            gc.collect()
+            time.sleep(REST_FACTOR * (time.thread_time() - began))
+'''
+
+_MODULES["holdfast_worker.keys"] = 636, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -630,7 +663,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 633, r'''
+_MODULES["holdfast_worker.lending"] = 666, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -701,7 +734,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 704, r'''
+_MODULES["holdfast_worker.links"] = 737, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import contextlib
@@ -714,6 +747,7 @@ from multiprocessing import connection, managers, process
 from .backoff import backoff_pause
 from . import forks
 from .pickles import dumps, passed_on
+from .proxies import OF_WORKER, adapt_proxies
 
 WORKERS = "workers"  # the name of the host's pool
 GREETING_S = 10  # how long the host may take for its first words
@@ -732,6 +766,7 @@ class Host:
         self.address, self.authkey = (name.strip("[]"), int(port)), authkey
         process.current_process().authkey = authkey  # for the proxies among arguments
         managers.listener_client["pickle"] = connection.Listener, watched_client
+        adapt_proxies(self.address)
 
 
 def watch_peer(made: socket.socket) -> None:
@@ -793,7 +828,8 @@ class Link:
 
     It is no Connection of multiprocessing, which fails if the program has a default timeout or uses gevent."""
 
-    def __init__(self, host):
+    def __init__(self, host, makes_proxies: bool = False):
+        """@param makes_proxies: of all references. Otherwise one whose type the host has not described is a dict"""
         self.socket = socket.create_connection(host.address, GREETING_S)
         forks.sockets.add(self.socket)
         self.input = self.socket.makefile("rb")
@@ -809,7 +845,7 @@ class Link:
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)
-            self.ask(None, "accept_connection", "MainProcess|worker")
+            self.ask(None, "accept_connection", "MainProcess|worker" + OF_WORKER * makes_proxies)
         except BaseException:
             self.close()
             raise
@@ -861,7 +897,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 864, r'''
+_MODULES["holdfast_worker.objects"] = 900, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -871,9 +907,11 @@ from multiprocessing import managers, process, reduction
 
 from .base import Worker
 from .calls import opened, raised, refused
+from .garbage import Collector
 from .links import WORKERS
 from .pickles import Lacks, dumps, imported, passed_on
 from .pools import Pool
+from .threads import PER_CALLER, CallerThreads
 
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
@@ -890,8 +928,8 @@ class Server(managers.Server):
 
 
 def own_id(ident):
-    """What the server calls the object: before it may be the name of its thread."""
-    return ident.rpartition("/")[2]
+    """What the server calls the object: before it may be the name of its thread, and after it the caller."""
+    return ident.rpartition("/")[2].partition(PER_CALLER)[0]
 
 
 def require_here(callbacks: tuple) -> None:
@@ -927,7 +965,7 @@ class Line:
             outcome = {"error": raised(payload)}
         elif kind == "#PROXY":
             exposed, token = payload
-            outcome = {"object": {"id": token.id, "typeid": token.typeid, "methods": list(exposed)}}
+            outcome = {"object": {"id": token.id + PER_CALLER, "typeid": token.typeid, "methods": list(exposed)}}
         else:
             outcome = {"error": refused(payload)}
         self.taker.answer(self.task, **outcome)
@@ -947,13 +985,21 @@ class Objects(Worker):
         self.registry, self.offered, self.alone, self.lock = registry, offered, alone, threading.Lock()
         self.server = Server(registry, host.authkey)
         self.idle, self.threads = 0, {}
+        self.callers, self.collector = CallerThreads(), Collector()
 
     def offer(self):
         plain = {"doc": "", "methods": {}}
         return [], dict(self.offered, Pool=plain, Barrier=plain), False
 
+    def detached(self) -> None:
+        """Nobody can call the objects any more, and they may hold files and locks that their successors need."""
+        before, self.server = self.server, Server(self.registry, self.host.authkey)
+        before.id_to_obj.clear()  # a method that still runs keeps that server
+        self.callers.close()
+        self.callers = CallerThreads()
+        self.collector.collect_soon()
+
     def begin(self):
-        self.server = Server(self.registry, self.host.authkey)  # nobody can call the objects of before
         self.idle, self.threads = 0, {}  # those with objects of their own, and how many they have
         self.hire()
 
@@ -962,11 +1008,12 @@ class Objects(Worker):
 
     def hear(self, news):
         if news["type"] == "forget_object":
-            thread, _, ident = news["object"].rpartition("/")
+            thread, ident = news["object"].rpartition("/")[0], own_id(news["object"])
             try:
                 self.server.decref(None, ident)
             except (KeyError, AssertionError):
                 return  # it is not there any more
+            self.collector.collect_soon()
             if thread and ident not in self.server.id_to_refcount:
                 self.left(thread)
 
@@ -1005,6 +1052,7 @@ class Objects(Worker):
                 self.make_elsewhere(taker, task)
             else:
                 self.make(taker, task)
+            task = None
 
     def serve_own(self, taker, task):
         """On a thread with objects of its own."""
@@ -1052,13 +1100,25 @@ class Objects(Worker):
                     raise lacks.__cause__ from None
                 return self.decline(taker, task, lacks)
             ident, exposed = self.server.create(None, task["typeid"], *args, **named)
-            taker.answer(task, object={"id": prefix + ident, "typeid": task["typeid"], "methods": list(exposed)})
+            ident = prefix + ident if prefix else ident + PER_CALLER
+            taker.answer(task, object={"id": ident, "typeid": task["typeid"], "methods": list(exposed)})
         except BaseException as error:
             taker.answer(task, error=dict(raised(error), type="RemoteError"))
             if prefix:
                 self.left(taker.thread)
+        if taker.worker != self.id:
+            self.collector.collect_soon()
 
     def call(self, taker, task):
+        caller = task["object"].partition(PER_CALLER)[2]
+        if caller:
+            self.callers.run(caller, lambda: self.call_here(taker, task))
+        else:
+            self.call_here(taker, task)
+        if own_id(task["object"]) not in self.server.id_to_obj:  # it was forgotten while the method ran
+            self.collector.collect_soon()
+
+    def call_here(self, taker, task):
         line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
         try:
             self.server.serve_client(line)
@@ -1067,7 +1127,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1070, r'''
+_MODULES["holdfast_worker.offers"] = 1130, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1078,6 +1138,7 @@ import sys
 from multiprocessing import managers
 
 from .pools import Pool
+from .proxies import proxy_types
 
 
 def summary(thing):
@@ -1146,10 +1207,11 @@ def with_pool(host, registry):
     """Also what every worker has: the types of multiprocessing that run functions."""
     standard = dict(managers.SyncManager._registry)
     standard["Pool"] = (functools.partial(Pool, host),) + tuple(standard["Pool"][1:])
+    proxy_types.update({typeid: entry[3] for typeid, entry in registry.items() if entry[3]})
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1152, r'''
+_MODULES["holdfast_worker.option_files"] = 1214, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1216,7 +1278,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1219, r'''
+_MODULES["holdfast_worker.pickles"] = 1281, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1385,7 +1447,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1388, r'''
+_MODULES["holdfast_worker.pools"] = 1450, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1517,7 +1579,94 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1520, r'''
+_MODULES["holdfast_worker.proxies"] = 1582, r'''
+"""The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
+
+That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
+# mypy: ignore-errors
+import collections
+import contextlib
+import functools
+import threading
+from multiprocessing import managers, process
+
+OF_WORKER = "|references"  # ends the name of a connection. The host then sends TYPE*INCARNATION as a typeid
+proxy_types = collections.ChainMap()  # of the classes that this process has registered; None stands for AutoProxy
+_own_host = {}  # its address
+_rebuild = managers.RebuildProxy
+_TYPEIDS = {"joinable_queue": "JoinableQueue", "rlock": "RLock", "bounded_semaphore": "BoundedSemaphore",
+            **{each.lower(): each for each in managers.SyncManager._registry}}  # by the type of the host
+
+
+def adapt_proxies(address: tuple) -> None:
+    _own_host["address"] = address
+    managers.RebuildProxy = _rebuilt
+    managers.BaseProxy._connect = _connect
+    managers.BaseProxy.__eq__ = _equals
+    managers.BaseProxy.__hash__ = lambda proxy: hash(_referent(proxy))
+
+
+def _referent(proxy: managers.BaseProxy) -> tuple:
+    """The host numbers the proxies of a lock."""
+    return proxy._token.address, proxy._token.id.partition("*")[0]
+
+
+def _equals(proxy: managers.BaseProxy, other: object) -> bool:
+    return _referent(proxy) == _referent(other) if isinstance(other, managers.BaseProxy) else NotImplemented
+
+
+def _connect(proxy: managers.BaseProxy) -> None:
+    thread = threading.current_thread().name
+    name = process.current_process().name + ("" if thread == "MainThread" else "|" + thread)
+    made = proxy._Client(proxy._token.address, authkey=proxy._authkey)
+    managers.dispatch(made, None, "accept_connection", (name + OF_WORKER,))
+    proxy._tls.connection = made
+
+
+class AnyProxy(managers.BaseProxy):
+    """Has every method. To ask for the real ones could wait for ever: the object may be the caller of this worker."""
+
+    _isauto, _exposed_ = True, ()
+
+    def __getattr__(self, name: str) -> object:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        return lambda *args, **named: self._callmethod(name, args, named)
+
+
+@functools.wraps(_rebuild)  # pickles name it
+def _rebuilt(function: object, token: managers.Token, serializer: str, keywords: dict) -> object:
+    if isinstance(token.address, int):  # as Holdfast's client wrote it, in a value that the host could not take apart
+        kind, token.typeid = token.typeid, "%s*%d" % (token.typeid, token.address)
+        function, token.address = managers.AutoProxy, _own_host["address"]
+        if kind in _TYPEIDS:
+            return _of_type(managers.SyncManager._registry[_TYPEIDS[kind]][3], token, keywords)
+    kind, star, _ = token.typeid.rpartition("*")
+    if not star or kind in _TYPEIDS or function is not managers.AutoProxy:
+        return _rebuild(function, token, serializer, keywords)
+    typeid = kind[len("worker:"):] if kind.startswith("worker:") else kind
+    if typeid not in proxy_types and typeid in ("Iterator", "dict", "list") and token.id.startswith("~"):
+        return _of_type(managers.SyncManager._registry[typeid][3], token, keywords)  # of method_to_typeid
+    if typeid in proxy_types or keywords.get("exposed"):
+        return _of_type(proxy_types.get(typeid) or function, token, keywords)
+    return AnyProxy(token, serializer, incref=False)
+
+
+def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object:
+    if not keywords.get("exposed"):
+        keywords = dict(keywords, exposed=(), incref=False)
+        connect = managers.listener_client["pickle"][1]
+        with connect(token.address, authkey=process.current_process().authkey) as asking:
+            with contextlib.suppress(managers.RemoteError):  # the object is gone, which its first call will say
+                keywords["exposed"] = managers.dispatch(asking, None, "get_methods", (token,))
+        if proxytype is managers.AutoProxy and not keywords["exposed"]:
+            proxytype = AnyProxy
+    made = _rebuild(proxytype, token, "pickle", keywords)
+    vars(made).update(_isauto=True, _exposed_=keywords["exposed"])  # its pickle needs no class of the program
+    return made
+'''
+
+_MODULES["holdfast_worker.readiness"] = 1669, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -1577,7 +1726,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1580, r'''
+_MODULES["holdfast_worker.stops"] = 1729, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1616,7 +1765,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1619, r'''
+_MODULES["holdfast_worker.supervisor"] = 1768, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -1742,7 +1891,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1745, r'''
+_MODULES["holdfast_worker.tasks"] = 1894, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1919,7 +2068,58 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1922, r'''
+_MODULES["holdfast_worker.threads"] = 2071, r'''
+"""A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
+# mypy: ignore-errors
+import queue
+import threading
+
+PER_CALLER = "@caller:"  # ends the id of an object. The host then adds who calls, if it knows
+MOST_IDLE_CALLERS = 256  # nobody says when a caller has ended, so the thread that was idle for longest ends
+
+
+class CallerThreads:
+    def __init__(self) -> None:
+        self._lock, self._idle, self._most = threading.Lock(), {}, MOST_IDLE_CALLERS
+
+    def run(self, caller: str, work: object) -> None:
+        """Returns when the work is done. If the caller has given up a call that still runs, it gets a new thread."""
+        with self._lock:
+            jobs = self._idle.pop(caller, None)
+        if jobs is None:
+            jobs = queue.SimpleQueue()
+            threading.Thread(target=self._serve, args=(jobs,), daemon=True).start()
+        done = queue.SimpleQueue()
+        jobs.put((work, done))
+        error = done.get()
+        with self._lock:
+            if self._idle.setdefault(caller, jobs) is not jobs:
+                jobs.put(None)
+            self._trim()
+        if error is not None:
+            raise error
+
+    def close(self) -> None:
+        with self._lock:
+            self._most = 0
+            self._trim()
+
+    def _trim(self) -> None:
+        while len(self._idle) > self._most:
+            self._idle.pop(next(iter(self._idle))).put(None)
+
+    @staticmethod
+    def _serve(jobs: queue.SimpleQueue) -> None:
+        for work, done in iter(jobs.get, None):
+            try:
+                work()
+                done.put(None)
+            except BaseException as error:
+                done.put(error)
+            del work  # keeps nothing alive while it waits
+'''
+
+_MODULES["holdfast_worker.backoff"] = 2122, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

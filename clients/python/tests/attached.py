@@ -33,13 +33,13 @@ class Attached:
 
 
 @contextlib.contextmanager
-def attached(host: Any, shop: str, *options: str) -> Iterator[Attached]:
+def attached(host: Any, shop: str, *options: str, code: str = "shop") -> Iterator[Attached]:
     """@param host: a private one
     @param options: with --dev or --processes. For N, the command starts N processes for objects and N for functions"""
     processes = 1 if "--dev" in options else 2 * int(options[options.index("--processes") + 1])
     with tempfile.TemporaryDirectory() as directory:
         pathlib.Path(directory, "shop.py").write_text(shop)
-        command = [sys.executable, os.path.join(PACKAGES, "holdfast", "worker.py"), "shop", "--at", host.python,
+        command = [sys.executable, os.path.join(PACKAGES, "holdfast", "worker.py"), code, "--at", host.python,
                    "--grace", "1", *options]
         environment = dict(os.environ, PYTHONPATH=PYTHONPATH, HOLDFAST_AUTHKEY=host.key.decode())
         with subprocess.Popen(command, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE,

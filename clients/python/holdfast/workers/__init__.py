@@ -17,6 +17,7 @@ from .offers import *
 from .option_files import *
 from .pickles import *
 from .pools import *
+from .proxies import *
 from .readiness import *
 from .supervisor import *
 from .tasks import *

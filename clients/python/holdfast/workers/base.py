@@ -45,6 +45,9 @@ class Worker:
         """Starts to take calls; the worker has a new id."""
         raise NotImplementedError
 
+    def detached(self) -> None:
+        """The host has lost this worker."""
+
     def hear(self, news):
         """The host says something that needs no answer."""
         raise NotImplementedError
@@ -72,7 +75,9 @@ class Worker:
                     why = str(error).strip() or "the connection has ended"
                     say("holdfast worker %s is not attached to %s:%d, and tries again: %s"
                         % ((self.name,) + self.host.address + (why,)))
-            self.id = None
+            if self.id is not None:
+                self.id = None
+                self.detached()
             time.sleep(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
             pauses += 1
 
@@ -116,7 +121,7 @@ class Worker:
         """Takes calls, over a connection of its own, until the worker has another id."""
         while self.id == worker:
             try:
-                with Link(self.host) as link:
+                with Link(self.host, makes_proxies=True) as link:
                     self.work(Taker(link, worker, thread))
                     return
             except (OSError, EOFError):

@@ -10,6 +10,7 @@ from multiprocessing import connection, managers, process
 from ..backoff import backoff_pause
 from . import forks
 from .pickles import dumps, passed_on
+from .proxies import OF_WORKER, adapt_proxies
 
 WORKERS = "workers"  # the name of the host's pool
 GREETING_S = 10  # how long the host may take for its first words
@@ -28,6 +29,7 @@ class Host:
         self.address, self.authkey = (name.strip("[]"), int(port)), authkey
         process.current_process().authkey = authkey  # for the proxies among arguments
         managers.listener_client["pickle"] = connection.Listener, watched_client
+        adapt_proxies(self.address)
 
 
 def watch_peer(made: socket.socket) -> None:
@@ -89,7 +91,8 @@ class Link:
 
     It is no Connection of multiprocessing, which fails if the program has a default timeout or uses gevent."""
 
-    def __init__(self, host):
+    def __init__(self, host, makes_proxies: bool = False):
+        """@param makes_proxies: of all references. Otherwise one whose type the host has not described is a dict"""
         self.socket = socket.create_connection(host.address, GREETING_S)
         forks.sockets.add(self.socket)
         self.input = self.socket.makefile("rb")
@@ -105,7 +108,7 @@ class Link:
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)
-            self.ask(None, "accept_connection", "MainProcess|worker")
+            self.ask(None, "accept_connection", "MainProcess|worker" + OF_WORKER * makes_proxies)
         except BaseException:
             self.close()
             raise

@@ -7,9 +7,11 @@ from multiprocessing import managers, process, reduction
 
 from .base import Worker
 from .calls import opened, raised, refused
+from .garbage import Collector
 from .links import WORKERS
 from .pickles import Lacks, dumps, imported, passed_on
 from .pools import Pool
+from .threads import PER_CALLER, CallerThreads
 
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
@@ -26,8 +28,8 @@ class Server(managers.Server):
 
 
 def own_id(ident):
-    """What the server calls the object: before it may be the name of its thread."""
-    return ident.rpartition("/")[2]
+    """What the server calls the object: before it may be the name of its thread, and after it the caller."""
+    return ident.rpartition("/")[2].partition(PER_CALLER)[0]
 
 
 def require_here(callbacks: tuple) -> None:
@@ -63,7 +65,7 @@ class Line:
             outcome = {"error": raised(payload)}
         elif kind == "#PROXY":
             exposed, token = payload
-            outcome = {"object": {"id": token.id, "typeid": token.typeid, "methods": list(exposed)}}
+            outcome = {"object": {"id": token.id + PER_CALLER, "typeid": token.typeid, "methods": list(exposed)}}
         else:
             outcome = {"error": refused(payload)}
         self.taker.answer(self.task, **outcome)
@@ -83,13 +85,21 @@ class Objects(Worker):
         self.registry, self.offered, self.alone, self.lock = registry, offered, alone, threading.Lock()
         self.server = Server(registry, host.authkey)
         self.idle, self.threads = 0, {}
+        self.callers, self.collector = CallerThreads(), Collector()
 
     def offer(self):
         plain = {"doc": "", "methods": {}}
         return [], dict(self.offered, Pool=plain, Barrier=plain), False
 
+    def detached(self) -> None:
+        """Nobody can call the objects any more, and they may hold files and locks that their successors need."""
+        before, self.server = self.server, Server(self.registry, self.host.authkey)
+        before.id_to_obj.clear()  # a method that still runs keeps that server
+        self.callers.close()
+        self.callers = CallerThreads()
+        self.collector.collect_soon()
+
     def begin(self):
-        self.server = Server(self.registry, self.host.authkey)  # nobody can call the objects of before
         self.idle, self.threads = 0, {}  # those with objects of their own, and how many they have
         self.hire()
 
@@ -98,11 +108,12 @@ class Objects(Worker):
 
     def hear(self, news):
         if news["type"] == "forget_object":
-            thread, _, ident = news["object"].rpartition("/")
+            thread, ident = news["object"].rpartition("/")[0], own_id(news["object"])
             try:
                 self.server.decref(None, ident)
             except (KeyError, AssertionError):
                 return  # it is not there any more
+            self.collector.collect_soon()
             if thread and ident not in self.server.id_to_refcount:
                 self.left(thread)
 
@@ -141,6 +152,7 @@ class Objects(Worker):
                 self.make_elsewhere(taker, task)
             else:
                 self.make(taker, task)
+            task = None
 
     def serve_own(self, taker, task):
         """On a thread with objects of its own."""
@@ -188,13 +200,25 @@ class Objects(Worker):
                     raise lacks.__cause__ from None
                 return self.decline(taker, task, lacks)
             ident, exposed = self.server.create(None, task["typeid"], *args, **named)
-            taker.answer(task, object={"id": prefix + ident, "typeid": task["typeid"], "methods": list(exposed)})
+            ident = prefix + ident if prefix else ident + PER_CALLER
+            taker.answer(task, object={"id": ident, "typeid": task["typeid"], "methods": list(exposed)})
         except BaseException as error:
             taker.answer(task, error=dict(raised(error), type="RemoteError"))
             if prefix:
                 self.left(taker.thread)
+        if taker.worker != self.id:
+            self.collector.collect_soon()
 
     def call(self, taker, task):
+        caller = task["object"].partition(PER_CALLER)[2]
+        if caller:
+            self.callers.run(caller, lambda: self.call_here(taker, task))
+        else:
+            self.call_here(taker, task)
+        if own_id(task["object"]) not in self.server.id_to_obj:  # it was forgotten while the method ran
+            self.collector.collect_soon()
+
+    def call_here(self, taker, task):
         line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
         try:
             self.server.serve_client(line)

@@ -8,6 +8,7 @@ import sys
 from multiprocessing import managers
 
 from .pools import Pool
+from .proxies import proxy_types
 
 
 def summary(thing):
@@ -76,4 +77,5 @@ def with_pool(host, registry):
     """Also what every worker has: the types of multiprocessing that run functions."""
     standard = dict(managers.SyncManager._registry)
     standard["Pool"] = (functools.partial(Pool, host),) + tuple(standard["Pool"][1:])
+    proxy_types.update({typeid: entry[3] for typeid, entry in registry.items() if entry[3]})
     return dict(standard, **registry)

@@ -14,7 +14,8 @@ import sys
 import typing
 from typing import Any, Callable, Dict, Iterator, Optional, Set, Tuple
 
-from ...errors import Failed, RemoteTraceback
+from ...errors import Failed
+from ...raised import also_failed, loaded_error, rebuilt
 from ...values import PROTOCOL, Find, Getattr, Opener
 from .hints import hints_of, hints_of_class
 
@@ -228,9 +229,9 @@ def own_error(actor: Any, failed: Failed, opener: Opener) -> Exception:
     sent = _sent(actor, failed, opener)
     plain = {name: each for name, each in vars(failed).pop("_attributes", {}).items() if name[:2] != "__"}
     if kind is None and sent is not None:
-        kind = _loaded(sent.origin)
+        kind = loaded_error(*sent.origin.partition(" ")[::2])
         if kind is not None:
-            return _made(_also_failed(kind), failed, sent, vars(failed)) or failed
+            return _made(also_failed(kind), failed, sent, vars(failed)) or failed
     return kind not in (None, Failed) and _made(kind, failed, sent, plain) or failed
 
 
@@ -248,30 +249,10 @@ def _sent(actor: Any, failed: Failed, opener: Opener) -> Optional[StandIn]:
     return sent if isinstance(sent, StandIn) else None
 
 
-def _loaded(origin: str) -> Any:
-    module, _, name = origin.partition(" ")
-    found: Any = sys.modules.get(module)
-    for part in name.split("."):
-        found = getattr(found, "__dict__", {}).get(part)
-    return found if isinstance(found, type) and issubclass(found, Exception) and not issubclass(found, Failed) else None
-
-
-@functools.lru_cache(maxsize=None)
-def _also_failed(kind: Any) -> Any:
-    """Programs catch Failed for a class that the actor's module does not name."""
-    return type(kind.__name__, (kind, Failed), {"__module__": kind.__module__, "__str__": kind.__str__})
-
-
 def _made(kind: Any, failed: Failed, sent: Optional[StandIn], more: Dict[str, Any]) -> Optional[Exception]:
-    try:
-        args = failed.arguments if sent is None or StandIn.within(sent.args) else sent.args
-        error: Exception = kind.__new__(kind, *(() if inspect.isfunction(kind.__new__) else args))
-        object.__setattr__(error, "args", args)
-        for name, value in {**more, **(sent and sent.state or {})}.items():
-            if not StandIn.within(value):
-                object.__setattr__(error, name, value)
-        object.__setattr__(error, "__cause__", RemoteTraceback(failed.stack))
-        str(error)
-        return error
-    except Exception:  # it needs more than it has got
+    state = sent and sent.state or {}
+    if not isinstance(state, dict):
         return None
+    args = failed.arguments if sent is None or StandIn.within(sent.args) else sent.args
+    members = {name: value for name, value in {**more, **state}.items() if not StandIn.within(value)}
+    return rebuilt(kind, args, members, failed.stack)

@@ -1,0 +1,77 @@
+"""Gives the exception of a worker its own class, for a manager that unpickles no instances.
+
+Nothing is imported, and no constructor of the program runs. The exception is a Failed, too."""
+import functools
+import inspect
+import sys
+from typing import Any, Dict, Optional, Tuple
+
+from .errors import Failed, HoldfastError, RemoteTraceback
+from .unreadable import Unreadable, opened_apart, with_stand_ins
+from .values import Opener
+
+
+def as_raised(failed: Failed, opener: Opener) -> Exception:
+    """Returns `failed` itself if this program does not have the class."""
+    try:
+        if failed.type == "RemoteError" and (kind := loaded_error("multiprocessing.managers", "RemoteError")):
+            return rebuilt(also_failed(kind), (failed.stack or failed.message,), vars(failed), "") or failed
+        sent = with_stand_ins(vars(failed)["_pickle"])
+        kind = loaded_error(*sent.origin)
+        if kind is None or kind.__name__ != failed.type or hasattr(kind, "__del__"):
+            return failed
+        if issubclass(kind, HoldfastError):  # of a call inside the method. It would say that this call has not run
+            return failed
+        args = opened_apart(sent.making[1], opener)
+        state = {name: opened_apart(each, opener) for name, each in (sent.state or {}).items()
+                 if name[:2] != "__" or name == "__notes__"}
+        readable = {name: each for name, each in state.items() if not isinstance(each, Unreadable)}
+        return rebuilt(also_failed(kind), failed.arguments if isinstance(args, Unreadable) else args,
+                       {**vars(failed), **readable, "type": failed.type}, failed.stack, failed.message) or failed
+    except Exception:  # it has no pickle or an unusual one, or its class refuses subclasses
+        return failed
+
+
+def loaded_error(module: str, name: str) -> Any:
+    """The class of exceptions with this name; None if the program has not imported it."""
+    found: Any = sys.modules.get(module)
+    for part in name.split("."):
+        found = getattr(found, "__dict__", {}).get(part)
+    return found if isinstance(found, type) and issubclass(found, Exception) and not issubclass(found, Failed) else None
+
+
+@functools.lru_cache(maxsize=None)
+def also_failed(kind: Any) -> Any:
+    """A subclass for programs that catch Failed."""
+    def text(error: Any) -> Any:
+        return vars(error).get("_text") or kind.__str__(error)
+
+    def reduce(error: Any, protocol: int) -> Any:
+        return _unpickled, (kind, error.args, vars(error))
+    return type(kind.__name__, (kind, Failed),
+                {"__module__": kind.__module__, "__str__": text, "__reduce_ex__": reduce})
+
+
+def _unpickled(kind: Any, args: Tuple[Any, ...], members: Dict[str, Any]) -> Any:
+    return rebuilt(also_failed(kind), args, members, "")
+
+
+def rebuilt(kind: Any, args: Tuple[Any, ...], members: Dict[str, Any], stack: str,
+            text: Optional[str] = None) -> Optional[Exception]:
+    """An instance, made without the class's constructor. None if the class needs more than this.
+
+    @param text: what str() gave for the original, whose constructor may have composed it"""
+    try:
+        error: Exception = kind.__new__(kind, *(() if inspect.isfunction(kind.__new__) else args))
+        if text is not None:
+            members = dict(members, _text=text)
+            if isinstance(error, OSError):  # which keeps errno outside its attributes
+                OSError.__init__(error, *args)
+        object.__setattr__(error, "args", args)
+        for name, value in members.items():
+            object.__setattr__(error, name, value)
+        object.__setattr__(error, "__cause__", RemoteTraceback(stack) if stack else None)
+        str(error)
+        return error
+    except Exception:  # whatever the class does
+        return None

@@ -1,0 +1,209 @@
+"""The proxies of registered classes. They are instances of the program's proxy type, or of an AutoProxy.
+
+Such a class is written for `multiprocessing.managers`, and may use any part of BaseProxy. So all of that runs as it is,
+over a serializer whose connections pass each request to a proxy of this package."""
+import functools
+import itertools
+import keyword
+import pickle
+import threading
+from multiprocessing import managers
+from typing import Any, Dict, List, Optional, Tuple
+
+from ._operations import ObjectOperations
+from .actor_names import for_method, proxy_type
+from .errors import Denied, HoldfastError, NoSuchOperation
+from .locks import WORKERS
+from .outages import tell
+from .protocol import prefix_of
+from .proxies import Remote, _Method
+from .proxy import FIELDS, Life, Proxy, adapters, can_be_pickled, proxy_types_of
+from .values import encoded
+
+standard: Any = managers  # its type stubs lack most of what is used here
+SERIALIZER = "holdfast"
+_OF_SERVER = ("__repr__", "__str__", "#GETVALUE")  # CPython's server has these methods for every object
+_numbers = itertools.count(1)
+Description = Dict[str, Any]
+
+
+class _Thread(threading.local):
+    def __init__(self) -> None:
+        # The space tells it from the holder of a lock, which a signal handler cannot send over a spare connection.
+        self.field = ', "holder":"thread:%d"' % next(_numbers)
+
+
+_thread = _Thread()
+
+
+class _Ident(str):
+    """The id in a token. A connection gets only this with a request, so it knows how to call the object."""
+
+    remote: Remote
+    proxytype: Any
+    described: Description
+    operations: Dict[str, str]  # by the names of their methods
+
+    def call(self, method: str, args: Any, named: Dict[str, Any]) -> Any:
+        if method in _OF_SERVER and method not in self.operations:
+            return self._ask_server(method)
+        operation = self.operations.get(method, method)
+        remote = for_method(self.remote, operation)
+        if "in_worker" in self.described:
+            remote = remote._with(_tail=remote._tail + _thread.field)
+        try:
+            result = _Method(remote, operation)(*args, **named)
+        except NoSuchOperation as missing:
+            raise NotExposed(*missing.args) from None
+        if isinstance(result, RegisteredProxy) and result._id.described.get("returned_by") == [self, method]:
+            child = result._id.remote
+            child._life = Life(child._line, child._at.name)
+        return result
+
+    def _ask_server(self, method: str) -> Any:
+        """These are not operations of the object, because they show all of its state. They need the right to invoke."""
+        if "in_worker" in self.described:
+            try:
+                rest = '","args":' + encoded((self.described["in_worker"], method))
+                return self.remote._line.call(prefix_of(WORKERS), "invoke", rest, self.remote._timeout)["result"]
+            except (Denied, pickle.UnpicklingError, managers.RemoteError):
+                if "copy" not in self.operations:
+                    raise
+        return self.remote._getvalue() if method == "#GETVALUE" else str(self.remote)
+
+
+class NotExposed(NoSuchOperation, managers.RemoteError):
+    """The proxy type has called a method that is not exposed."""
+
+    __str__ = NoSuchOperation.__str__
+
+
+class _Requests:
+    """What BaseProxy takes for its thread's connection."""
+
+    def __init__(self, address: Any, authkey: Any = None) -> None:
+        self._sent: List[Any] = []  # a signal handler may make a call between send and recv
+        self.send = self._sent.append
+
+    def recv(self) -> Tuple[str, Any]:
+        ident, method, args, named = self._sent.pop()
+        if ident is not None:
+            return "#RETURN", ident.call(method, args, named)
+        return "#RETURN", tuple(args[0].id.operations) if method == "get_methods" else None  # Life counts references
+
+    def close(self) -> None:
+        """The manager has the real connection."""
+
+
+standard.listener_client[SERIALIZER] = None, _Requests
+
+
+class RegisteredProxy(managers.BaseProxy, Proxy):
+    """Comes between the program's proxy type and BaseProxy, and adds what all proxies of this package can do."""
+
+    _id: Any
+
+    def __getattr__(self, name: str) -> Any:
+        ident = vars(self).get("_id")
+        if ident is None or name[:1] == "_":
+            raise AttributeError("%r object has no attribute %r" % (type(self).__name__, name))
+        if name in ident.operations:
+            return lambda *args, **named: ident.call(name, args, named)
+        if "in_worker" not in ident.described or name in vars(ObjectOperations) or name in ident.operations.values():
+            return getattr(ident.remote, name)
+        raise NoSuchOperation("%s has no exposed method '%s'; it has %s"
+                              % (ident.remote._at.type, name, ", ".join(ident.operations) or "none"))
+
+    def _with(self, **changes: Any) -> Any:
+        ident = self._id
+        remote = ident.remote._with(**changes)
+        # The calls of a pipeline return answers, with which a proxy type cannot work. They must also stay in order.
+        return remote if hasattr(remote._line, "_unsent") else _made(remote, ident.proxytype, ident.described)
+
+    def _holdfast_reference(self) -> Any:
+        return self._id.remote._holdfast_reference()
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        ident = self._id
+        return _opened, (ident.remote, ident.proxytype if can_be_pickled(ident.proxytype) else None, ident.described)
+
+    __eq__, __hash__, __repr__ = Proxy.__eq__, Proxy.__hash__, Proxy.__repr__
+
+
+Remote.register(RegisteredProxy)
+
+
+def as_registered(proxy: Any, typeid: Optional[str] = None) -> Any:
+    """The proxy that the program has declared for this object; the given one if it has declared nothing.
+
+    @param typeid: by which the program has asked for it"""
+    types, at = proxy_types_of(proxy._line), proxy._at
+    typeid = (typeid or proxy_type(at)).removeprefix("worker:")
+    proxytype = types.get(typeid)
+    if type(proxy) is not Remote:
+        if proxytype is not None and getattr(proxytype, "__module__", "") != managers.__name__:
+            _warn_of_built_in(typeid, at.type)
+        return proxy
+    usual = standard.SyncManager._registry.get(typeid)
+    if proxytype is None and (at.name[:1] != "~" or typeid not in types and usual is None):
+        return proxy
+    try:
+        whole = proxy._with(_tail=proxy._tail + ',"overload":"$host"')._call("describe")
+        described = {key: whole[key] for key in ("operations", "renamed", "in_worker", "returned_by") if key in whole}
+    except HoldfastError:  # the call that has returned this proxy has run, so it must not fail
+        described = {}
+    if typeid not in types and described.get("returned_by"):
+        proxytype = usual[3]
+    return _made(proxy, proxytype, described) if proxytype or described and typeid in types else proxy
+
+
+adapters.append(as_registered)
+
+
+@functools.lru_cache(maxsize=1_000)
+def _warn_of_built_in(typeid: str, kind: str) -> None:
+    tell("the proxy type of '%s' is not used, because the object is the host's own %s. Attach a worker that offers "
+         "this class, or register it under another name", typeid, kind)
+
+
+def _opened(remote: Remote, proxytype: Any, described: Description) -> Any:
+    declared = proxy_types_of(remote._line).get(remote._at.type.removeprefix("worker:"))
+    return _made(remote, proxytype or declared, described)
+
+
+def _made(remote: Remote, proxytype: Any, described: Description) -> Any:
+    ident, renamed = _Ident(remote._at.name), described.get("renamed", {})
+    ident.remote, ident.proxytype, ident.described = remote, proxytype, described
+    ident.operations = {renamed.get(each, each): each for each in described.get("operations", ())}
+    token = standard.Token(remote._at.type.removeprefix("worker:"), SERIALIZER, ident)
+    # AutoProxy puts these names into source code.
+    exposed = tuple(each for each in ident.operations if each.isidentifier() and not keyword.iskeyword(each))
+    if proxytype is None or proxytype is standard.AutoProxy:
+        proxytype = standard.MakeProxyType("AutoProxy[%s]" % token.typeid, exposed)
+    if isinstance(proxytype, type) and issubclass(proxytype, managers.BaseProxy):
+        made = _blank(proxytype, remote)
+        made.__init__(token, SERIALIZER, manager=None, authkey=b"", exposed=exposed)
+    else:
+        plain = proxytype(token, SERIALIZER, manager=None, authkey=b"", exposed=exposed)
+        if not isinstance(plain, managers.BaseProxy):
+            return plain
+        made = _blank(type(plain), remote)
+        vars(made).update(vars(plain))
+    vars(made)["_manager"] = remote._line.manager()
+    return made
+
+
+def _blank(proxytype: Any, remote: Remote) -> Any:
+    made = object.__new__(_joined(proxytype))
+    for name in FIELDS:
+        vars(Proxy)[name].__set__(made, getattr(remote, name))
+    return made
+
+
+@functools.lru_cache(maxsize=1_000)
+def _joined(proxytype: Any) -> Any:
+    members = {"__module__": proxytype.__module__}
+    if hasattr(proxytype, "__next__") and not hasattr(proxytype, "__iter__"):
+        members["__iter__"] = Remote.__iter__
+    own = () if proxytype is managers.BaseProxy else (proxytype,)
+    return type(proxytype)(proxytype.__name__, (*own, RegisteredProxy), members)

@@ -1,0 +1,300 @@
+"""Programs for a manager with classes of its own. Each yields what it sees, and CPython says what is right."""
+import array
+import copy
+import functools
+import json
+import multiprocessing
+import multiprocessing.pool
+import pickle
+import queue
+import sqlite3
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from multiprocessing import managers
+from typing import Any, Callable, Iterator
+
+LATEST_S = 30
+Seen = Iterator[Any]
+PROGRAMS: list[Callable[[Any], Seen]] = []
+WITH_INSTANCES: list[Callable[[Any], Seen]] = []
+
+
+class NoBudget(LookupError):
+    def __init__(self, amount: int) -> None:
+        super().__init__(amount)
+        self.amount = amount
+
+
+class Clerk:
+    def __init__(self, name: str = "ann") -> None:
+        self.name, self.fired = name, False
+
+    def fire(self) -> None:
+        self.fired = True
+
+    def __repr__(self) -> str:
+        return "Clerk(%s)" % self.name
+
+
+class ClerkProxy(managers.NamespaceProxy):
+    _exposed_ = (*managers.NamespaceProxy._exposed_, "fire")
+
+    def __init__(self, *args: Any, **named: Any) -> None:
+        super().__init__(*args, **named)
+        self._timeout = "its own"
+
+    def fire(self) -> str:
+        managers.BaseProxy._callmethod(self, "fire")
+        return "%s is fired, %s" % (self.name, self._timeout)
+
+
+class Boss:
+    def __init__(self, kept: Any = None) -> None:
+        self.kept, self.listeners = kept, []
+
+    def salary(self) -> int:
+        return 7
+
+    def cost(self, other: Any) -> int:
+        return self.salary() + other.salary()
+
+    def run(self, function: Callable[..., Any], *args: Any, **named: Any) -> Any:
+        return function(*args, **named)
+
+    def get(self) -> Any:
+        return self.kept
+
+    helper = items = entries = clerk = get
+
+    def subscribe(self, listener: Any) -> None:
+        self.listeners.append(listener)
+
+    def unsubscribe(self, listener: Any) -> tuple[int, int]:
+        different = len(set(self.listeners))
+        self.listeners.remove(listener)
+        return different, len(self.listeners)
+
+    def count(self) -> Iterator[int]:
+        yield (yield 1)
+
+    def batch(self, size: int) -> str:
+        return "batch %d" % size
+
+    def drop(self) -> str:
+        return "dropped"
+
+    def drop_(self) -> str:
+        return "the other one"
+
+    def cancel(self, number: int) -> int:
+        return -number
+
+    def describe(self) -> str:
+        return "a boss"
+
+    def _secret(self) -> str:
+        return "psst"
+
+
+class Database:
+    def open(self, file: str = ":memory:") -> None:
+        self.connection, self.itself = sqlite3.connect(file), self  # only this thread may use it
+
+    def execute(self, sql: str) -> sqlite3.Cursor:
+        return self.connection.execute(sql)
+
+
+class DatabaseProxy(managers.MakeProxyType("Base", ("open", "execute"))):
+    _method_to_typeid_ = {"execute": "Cursor"}
+
+
+class Box:
+    def __init__(self, *items: Any) -> None:
+        self.items, self.itself = items, self
+
+
+STANDARD = {"Acquirer": threading.RLock, "Array": array.array, "Barrier": threading.Barrier, "Dict": dict,
+            "Condition": threading.Condition, "Event": threading.Event, "Iterator": iter, "List": list, "Set": set,
+            "Namespace": managers.Namespace, "Pool": multiprocessing.pool.ThreadPool, "Value": managers.Value}
+
+
+def office(base: Any, has_classes: bool = True) -> Any:
+    """A class of managers. The client of a server registers only names and proxy types."""
+    kind = type("Office", (base,), {})
+
+    def register(typeid: str, make: Any = None, proxytype: Any = None, **more: Any) -> None:
+        kind.register(typeid, make if has_classes else None, proxytype, **(more if has_classes else {}))
+
+    register("Clerk", Clerk, ClerkProxy)
+    register("Boss", Boss, method_to_typeid={"helper": "Helper", "count": "Iterator", "items": "list",
+                                             "entries": "dict", "clerk": "Clerk"})
+    register("Helper", create_method=False)
+    register("Discreet", Boss, exposed=("salary", "_secret"))
+    register("Shelf", list, exposed=("__len__", "__getitem__", "append"))
+    register("Made", Boss, functools.partial(managers.AutoProxy))
+    register("Database", Database, DatabaseProxy)
+    register("Cursor", create_method=False)
+    register("Jobs", queue.Queue)
+    for name, make in STANDARD.items():
+        if hasattr(managers, name + "Proxy"):
+            register("Own" + name, make, getattr(managers, name + "Proxy"))
+    return kind
+
+
+def raised(kind: Any, function: Callable[..., Any], *args: Any) -> Any:
+    try:
+        return function(*args)
+    except kind as error:
+        if kind in (AttributeError, managers.RemoteError):  # their texts name the manager's own classes
+            return kind
+        return type(error).__name__, error.args, str(error), getattr(error, "amount", None), getattr(error, "errno", 0)
+
+
+def throw(error: Exception) -> None:
+    raise error
+
+
+def call(proxy: Any, method: str, *args: Any) -> Any:
+    return getattr(proxy, method)(*args)
+
+
+def look_at(clerk: Any) -> Any:
+    return isinstance(clerk, ClerkProxy), clerk.fired, clerk.fire(), clerk.fired, str(clerk)
+
+
+def look_at_next(jobs: Any) -> Any:
+    return look_at(jobs.get())
+
+
+def look_into(box: Box) -> Any:
+    return look_at(box.items[0]), box.items[1].qsize(), box
+
+
+def report(results: Any, clerk: Any, jobs: Any) -> None:
+    results.put((look_at(clerk), look_at_next(jobs)))
+
+
+@PROGRAMS.append
+def proxytype(m: Any) -> Seen:
+    clerk = m.Clerk(name="eve")
+    yield look_at(clerk), type(clerk).__name__, clerk._manager is m, clerk._token.typeid
+    clerk.desk = 4
+    yield clerk.desk
+    del clerk.desk
+    yield hasattr(clerk, "desk"), raised(managers.RemoteError, clerk._callmethod, "hire"), m.Made().cost(m.Made())
+
+
+@PROGRAMS.append
+def exposed(m: Any) -> Seen:
+    boss, shelf = m.Discreet(), m.Shelf("ab")
+    yield boss.salary(), boss._secret(), hasattr(boss, "cost"), callable(boss), isinstance(boss, managers.BaseProxy)
+    yield len(shelf), shelf[1], list(shelf), bool(m.Shelf()), str(shelf), shelf._getvalue(), copy.deepcopy(shelf)
+    yield m.Boss().run(list, shelf), m.Boss().run(copy.deepcopy, shelf)
+
+
+@PROGRAMS.append
+def method_to_typeid(m: Any) -> Seen:
+    boss = m.Boss([2, 1])
+    boss.helper().sort()
+    items, numbers = boss.items(), boss.count()
+    items += [3]
+    yield boss.get(), len(items), items[:], next(numbers), numbers.send(5), list(numbers)
+    yield list(m.Boss({"a": 1}).entries()), look_at(m.Boss("joe").clerk()), boss.run(len, items)
+    yield boss.run(call, boss.helper(), "copy"), boss.run(call, m.Boss("a").helper(), "upper")
+
+
+@PROGRAMS.append
+def names_that_every_object_has(m: Any) -> Seen:
+    boss = m.Boss()
+    yield boss.batch(3), boss.drop(), boss.drop_(), boss.cancel(1), boss.describe(), m.Boss().run(call, boss, "drop")
+
+
+@PROGRAMS.append
+def exceptions(m: Any) -> Seen:
+    boss = m.Boss()
+    for error in (NoBudget(5), KeyError("a"), FileNotFoundError(2, "gone"), queue.Empty(), StopIteration(3),
+                  threading.BrokenBarrierError()):
+        yield raised(type(error), boss.run, throw, error)
+    yield raised(json.JSONDecodeError, boss.run, json.loads, "{")[::2]
+    yield raised(managers.RemoteError, boss.run, threading.Lock), raised(TypeError, boss.salary, 1)
+
+
+@PROGRAMS.append
+def sqlite(m: Any) -> Seen:
+    database = m.Database()
+    database.open()
+    yield [database.execute("select %d" % each).fetchall() for each in range(5)]
+    yield raised(sqlite3.OperationalError, database.execute, "select * from nothing")
+
+
+@PROGRAMS.append
+def standard_proxies_of_data(m: Any) -> Seen:
+    items, entries, numbers = m.OwnList([1]), m.OwnDict(a=1), m.OwnArray("i", [1, 2])
+    value, names = m.OwnValue("i", 1), m.OwnNamespace(x=1)
+    items *= 2
+    entries["b"] = numbers[0] = value.value = names.y = 5
+    yield items[:], 1 in items, list(entries), entries.items(), list(numbers), value.get(), str(names)
+    yield raised(KeyError, entries.pop, "c"), list(m.OwnIterator([1, 2]))
+    if hasattr(managers, "SetProxy"):
+        yield sorted(m.OwnSet({1}) | {2})
+    with m.OwnPool(1) as pool:
+        yield pool.map(abs, [-1]), pool.apply_async(abs, [-2]).get(), list(pool.imap(abs, [-3]))
+
+
+@PROGRAMS.append
+def standard_proxies_that_wait(m: Any) -> Seen:
+    lock, condition, event, barrier, jobs = m.OwnAcquirer(), m.OwnCondition(), m.OwnEvent(), m.OwnBarrier(2), m.Jobs()
+
+    def notify() -> None:
+        with condition:
+            condition.notify()
+
+    with ThreadPoolExecutor(1) as other:
+        with lock, lock:
+            yield other.submit(lock.acquire, False).result()
+        with condition:
+            other.submit(notify)
+            yield condition.wait(LATEST_S)
+        met = other.submit(barrier.wait, LATEST_S)
+        yield barrier.wait(LATEST_S) + met.result(), barrier.parties
+        waited = other.submit(lambda: (jobs.get(timeout=LATEST_S), event.wait(LATEST_S)))
+        yield jobs.put(1), event.set(), waited.result()
+
+
+@PROGRAMS.append
+def proxies_as_arguments(m: Any) -> Seen:
+    boss, other, clerk = m.Boss(), m.Boss(), m.Clerk()
+    yield boss.cost(other), boss.cost(other=other), boss.cost(boss), boss.run(look_at, clerk), clerk.fired
+    with m.Pool(1) as pool:
+        yield pool.apply(look_at, [clerk]), pool.apply(call, [other, "salary"])
+
+
+@PROGRAMS.append
+def proxies_in_values(m: Any) -> Seen:
+    clerk, jobs, other = m.Clerk(), m.Queue(), m.Boss()
+    boss, entries = m.Boss({"all": [clerk, (jobs, other)]}), m.dict(a=clerk)
+    back = boss.get()["all"]
+    jobs.put(clerk)
+    yield look_at(back[0]), back[1][0].qsize(), back[1][1].salary(), boss.run(look_at_next, jobs)
+    boss.run(call, jobs, "put", clerk)
+    yield look_at_next(jobs), look_at(entries["a"]), look_at(pickle.loads(pickle.dumps(clerk)))
+    yield look_at(copy.copy(clerk)), look_at(raised(KeyError, boss.run, throw, KeyError(clerk))[1][0])
+
+
+@PROGRAMS.append
+def proxies_in_other_processes(m: Any) -> Seen:
+    for method in {"fork", "spawn"} & set(multiprocessing.get_all_start_methods()):
+        results, jobs, clerks = m.Queue(), m.Queue(), [m.Clerk(), m.Clerk()]
+        jobs.put(clerks[1])
+        child = multiprocessing.get_context(method).Process(target=report, args=(results, clerks[0], jobs))
+        child.start()
+        child.join()
+        yield results.get_nowait()
+
+
+@WITH_INSTANCES.append
+def proxies_in_instances(m: Any) -> Seen:
+    clerk, jobs = m.Clerk(), m.Queue()
+    *seen, box = m.Boss().run(look_into, Box(clerk, jobs))
+    yield seen, look_into(box)[:2], vars(clerk._getvalue())
+    yield look_into(m.Boss().run(Box, clerk, jobs))[:2]
