@@ -150,7 +150,12 @@ class Share:
         self._line.open()
         self._await_name()
         self._worker, typeid = secrets.token_hex(16), "%s@instance:%s" % (self._type, secrets.token_hex(16))
-        self._ask("attach", self._name, [], {typeid: {"doc": "", "methods": {}}})
+        classes = {typeid: {"doc": "", "methods": {}}}
+        try:
+            self._ask("attach", self._name, [], classes)
+        except NoSuchObject:  # a host inside an application may start without the pool
+            found(self._line, "create", "pool", WORKERS)
+            self._ask("attach", self._name, [], classes)
         creating = self._line.start(HOST_PREFIX, "create", '","args":' + encoded((typeid, self._name)))
         while not creating.done:
             if tasks := self._ask("take", [], 1, 100):
