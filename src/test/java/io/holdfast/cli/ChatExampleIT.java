@@ -1,6 +1,30 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.Skips;
+import io.holdfast.kit.TestHost;
+import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The clients of {@code examples/chat} talk to each other while one is killed and another is stopped. */
 @LongTest
