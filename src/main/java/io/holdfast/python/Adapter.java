@@ -133,7 +133,8 @@ final class Adapter {
     Builder unchecked(String name, String operation) {
       // A proxy in a result would connect with the key of its process, which is rarely that of the manager.
       BoundMethod bound = new BoundMethod(null,
-          call -> call.operation(operation, call.given().forOverload(Signatures.UNCHAINED)).map(Reply::of));
+          call -> call.operation(operation, call.given().forOverload(Signatures.UNCHAINED))
+              .compose(call.setup().typeids()::withKnownChildren).map(Reply::of));
       exposed.add(name);
       methods.put(name, bound);
       methods.putIfAbsent(operation, bound);

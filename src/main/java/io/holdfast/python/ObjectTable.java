@@ -3,6 +3,7 @@ package io.holdfast.python;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -31,7 +32,7 @@ final class ObjectTable {
   private static final int SHOWN = 75;
   private static final int LONGEST_SHOWN = 200;
 
-  private static final char PROXY = '*'; // no name has one
+  private static final char PROXY = '*'; // only the name of a child has one, before an id that is much longer
 
   private final AtomicLong proxies = new AtomicLong();
   private final String prefix;
@@ -84,7 +85,7 @@ final class ObjectTable {
   /** The ident itself. */
   static String withoutNumber(String ident) {
     int end = ident.lastIndexOf(PROXY);
-    return end < 0 ? ident : ident.substring(0, end);
+    return end < 0 || ReferenceNames.childIn(ident) != null ? ident : ident.substring(0, end);
   }
 
   Collection<Referent> all() {

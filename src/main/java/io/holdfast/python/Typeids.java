@@ -7,16 +7,19 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
+import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +233,18 @@ final class Typeids {
     Referent referent = table.find(ident);
     return referent != null ? referent : objects.here(ident).map(this::ofReference)
         .orElseGet(() -> actors.named(ident));
+  }
+
+  /** Completes with the result when the methods of the children in it are known, which their proxies must list. */
+  Future<Value> withKnownChildren(Value result) {
+    Map<String, Future<?>> lookups = new HashMap<>(0);
+    References.in(result, child -> {
+      if (ReferenceNames.childIn(child.name()) != null && !ofOtherTypes.containsKey(child.type())) {
+        lookups.computeIfAbsent(child.type(), type -> referent(type, child, false));
+      }
+    });
+    return lookups.isEmpty() ? Future.succeededFuture(result)
+        : Future.join(List.copyOf(lookups.values())).transform(known -> Future.succeededFuture(result));
   }
 
   /** What a reference in a value stands for; null if nothing is known of its type. */

@@ -2,6 +2,7 @@ package io.holdfast.python;
 
 import io.holdfast.host.Host;
 import io.holdfast.model.Names;
+import io.holdfast.model.reference.ReferenceNames;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +82,8 @@ final class Upkeep {
   private void forgetWhatIsGone() {
     table.all().removeIf(referent -> referent.isActor() || !referent.isOwn() && (referent.isCounted()
         ? table.isOfThisHost(referent) && !host.has(referent.ident())
-        : Names.isAnonymous(referent.ident()) && referent.references() == 0 && !referent.isInUse()));
+        : (Names.isAnonymous(referent.ident()) || ReferenceNames.childIn(referent.ident()) != null)
+            && referent.references() == 0 && !referent.isInUse()));
   }
 
   /** Looks at what all objects refer to; one such look at a time. */
