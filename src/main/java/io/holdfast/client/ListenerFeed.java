@@ -116,7 +116,13 @@ final class ListenerFeed {
   }
 
   private void add(List<Value> event, Map<ContextInternal, EventRun> runs) {
-    LocalListener listener = byId.get(((IntValue) event.get(0)).value());
+    for (Value id : ((ListValue) event.get(0)).items()) {
+      add(byId.get(((IntValue) id).value()), event, runs);
+    }
+  }
+
+  /** @param listener null if the client has forgotten it */
+  private void add(LocalListener listener, List<Value> event, Map<ContextInternal, EventRun> runs) {
     if (listener != null && event.get(1) instanceof StringValue method) {
       runOf(listener, runs).addEvent(listener, method.value(), ((ListValue) event.get(2)).items());
     } else if (listener != null) {

@@ -117,6 +117,12 @@ public final class ObjectType {
 
   /** As {@link #ofPlainInstance}. The arguments of a collection get the classes of what it contains now. */
   @ApiStatus.Internal
+  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed) {
+    return ofInstance(name, instance, exposed, Set.of());
+  }
+
+  /** The same with further interfaces that travel by reference. */
+  @ApiStatus.Internal
   public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote) {
     Class<?> type = instance.getClass();
     return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote)),

@@ -140,9 +140,18 @@ final class ReferencesWorkload extends Workload {
     return open.compose(polled -> own.hasJoined ? Future.succeededFuture()
             : client.call(ROOM, "join", LISTENER).onSuccess(joined -> own.hasJoined = true))
         .compose(joined -> change(client, id, ROOM, "say", id))
-        .compose(done -> poll(client, own))
-        .onSuccess(hasGap -> world.require(hasGap || !own.hasJoined || own.last >= said.indexOf(id),
-            () -> client + " has not heard " + id + ", and was not told"));
+        .compose(done -> pollFor(client, own, id));
+  }
+
+  private Future<?> pollFor(SimulatedClient client, Subscription own, String id) {
+    int before = own.last;
+    return poll(client, own).compose(hasGap -> {
+      if (hasGap || !own.hasJoined || own.last >= said.indexOf(id)) {
+        return Future.succeededFuture();
+      }
+      world.require(own.last > before, () -> client + " has not heard " + id + ", and was not told");
+      return pollFor(client, own, id);
+    });
   }
 
   /** Completes with whether the client was told of a gap. */

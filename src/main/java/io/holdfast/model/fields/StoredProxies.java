@@ -19,7 +19,7 @@ import java.util.Map;
 /** Proxies and listeners in a state. Those that the factory has made are {@link Dependencies} instead. */
 final class StoredProxies {
   /** No class has this name, so a host that knows no stored proxies refuses the state. */
-  private static final String MARK = "proxy of version 0.9";
+  private static final String MARK = "stored proxy";
 
   private StoredProxies() {
   }

@@ -191,7 +191,7 @@ final class ListenerTable {
       }
       synchronized (this) {
         add(new Mailbox.PendingEvent(nextNumber++, listener, event.name(), values,
-            weight + Mailbox.PendingEvent.OVERHEAD));
+            weight + 2 * Mailbox.PendingEvent.OVERHEAD));
       }
     } catch (RuntimeException | StackOverflowError unfit) {
       cannotSend(listener, event.method(), unfit);

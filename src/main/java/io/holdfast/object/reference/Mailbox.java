@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.StateJson;
 import io.holdfast.value.Value;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
@@ -38,10 +39,14 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
    */
   record PendingEvent(long number, RemoteListener listener, Value method, ListValue arguments, long bytes) {
     /** What an event takes in the heap besides its arguments. */
-    static final long OVERHEAD = 96;
+    static final long OVERHEAD = 48;
 
     static PendingEvent gap(long number, RemoteListener listener) {
       return new PendingEvent(number, listener, Value.none(), Value.list(), OVERHEAD);
+    }
+
+    boolean repeats(PendingEvent other) {
+      return method == other.method && arguments == other.arguments;
     }
 
     boolean isGap() {
@@ -72,8 +77,12 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   abstract void ended(HoldfastException why);
 
   void add(PendingEvent event) {
-    events.add(event);
-    weigh(event.bytes);
+    PendingEvent last = events.peekLast();
+    boolean shares = last != null && last.method == event.method && last.listener != event.listener
+        && StateJson.isSurelySame(last.arguments, event.arguments);
+    events.add(!shares ? event
+        : new PendingEvent(event.number, event.listener, last.method, last.arguments, PendingEvent.OVERHEAD));
+    weigh(events.getLast().bytes);
   }
 
   private void weigh(long more) {

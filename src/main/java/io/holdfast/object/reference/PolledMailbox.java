@@ -6,7 +6,9 @@ import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The mailbox of a client, which asks for its events with {@value ReferenceNames#EVENTS}. */
@@ -15,12 +17,15 @@ final class PolledMailbox extends Mailbox {
   private static final long WAIT_MS = 20_000;
   /** It learns that earlier when the instance has let go of so many. */
   private static final int MANY_RELEASED = 1_000;
+  private static final int MOST_EVENTS = 1 << 20;
 
   private int released; // since the client was told
   // on the object's context
   private Value stream; // tells this mailbox from those of other instances and sessions; null until the first poll
   private Call poll; // null unless one waits
   private long next;
+  private long sentNext; // what confirms the last answer
+  private int mostEvents = MOST_EVENTS;
   private long listDueMs;
   private Clock.Timer timer; // null unless one runs
 
@@ -39,8 +44,13 @@ final class PolledMailbox extends Mailbox {
     } else {
       listDueMs = owner.host().clock().nowMs();
     }
+    // An answer that has not arrived may have been too long for the client's frames.
+    mostEvents = next < sentNext ? 1 : Math.min(MOST_EVENTS, 8 * mostEvents);
     synchronized (listeners) {
       confirm(next);
+      if (!itsStream.truth()) { // the client has given up its earlier listeners, perhaps for an unreadable event
+        shrinkTo(0);
+      }
     }
     poll = call;
     deliver();
@@ -68,7 +78,7 @@ final class PolledMailbox extends Mailbox {
     List<PendingEvent> batch;
     Value held = Value.none();
     synchronized (listeners) {
-      batch = batch(Integer.MAX_VALUE);
+      batch = batch(mostEvents);
       if (nowMs >= listDueMs || released >= MANY_RELEASED) {
         super.prune();
         released = 0;
@@ -77,8 +87,8 @@ final class PolledMailbox extends Mailbox {
       }
     }
     if (!batch.isEmpty() || held != Value.none()) {
-      take().succeed(DictValue.of("stream", stream, "next",
-          batch.isEmpty() ? next : batch.get(batch.size() - 1).number() + 1, "events", written(batch), "held", held));
+      sentNext = batch.isEmpty() ? next : batch.get(batch.size() - 1).number() + 1;
+      take().succeed(DictValue.of("stream", stream, "next", sentNext, "events", written(batch), "held", held));
     } else if (timer == null) {
       timer = owner.host().clock().after(listDueMs - nowMs, () -> {
         timer = null;
@@ -87,9 +97,18 @@ final class PolledMailbox extends Mailbox {
     }
   }
 
+  /** An event that several listeners get in a row is written once. */
   private static Value written(List<PendingEvent> batch) {
-    return Value.list(batch.stream().map(each -> Value.list(each.listener().id, each.method(), each.arguments()))
-        .toList());
+    List<Value> events = new ArrayList<>();
+    for (int i = 0; i < batch.size();) {
+      PendingEvent first = batch.get(i);
+      List<Value> ids = new ArrayList<>();
+      while (i < batch.size() && batch.get(i).repeats(first)) {
+        ids.add(batch.get(i++).listener().id);
+      }
+      events.add(Value.list(new ListValue(ids), first.method(), first.arguments()));
+    }
+    return new ListValue(events);
   }
 
   @Override

@@ -7,6 +7,8 @@ import static io.holdfast.kit.Await.failureOf;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.bridge.CuttingProxy;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -176,6 +178,37 @@ class ListenersTest extends WithHost {
     assertThat(first).isBetween(24, 39);
     heard.expect(IntStream.range(first + 1, 40).mapToObj(String::valueOf).toArray());
     heard.expect("last");
+  }
+
+  @Test
+  void eventsFitThroughSmallFrames() {
+    Bridge narrow = await(Bridge.start(host(), new BridgeOptions(KEY).setAddress("127.0.0.1", 0)
+        .setFrameBytes(1 << 16)));
+    SharedObjects its = connect(narrow.port());
+    await(its.existing(Feed.class, name).addListener(text -> heard.add(text.strip())));
+    feed.flood(30, 5_000);
+    heard.withNoticesOf(its).expect(IntStream.range(0, 30).mapToObj(String::valueOf).toArray());
+    feed.flood(1, 100_000);
+    heard.expect(ENDED);
+    await(its.existing(Feed.class, name).addListener(heard::add));
+    feed.publish("again");
+    heard.expect("again");
+    await(its.close());
+  }
+
+  @Test
+  void eachListenerGetsItsOwnCopyOfACommonEvent() {
+    String source = share(new Object() {
+      public void tell(Consumer<List<Number>> one, Consumer<List<Number>> other) {
+        List.of(one, other).forEach(each -> each.accept(List.of(1L)));
+        one.accept(List.of(1.0));
+      }
+    });
+    interface Teller {
+      void tell(Consumer<List<Number>> one, Consumer<List<Number>> other);
+    }
+    client.existing(Teller.class, source).tell(list -> heard.add(list.remove(0)), heard::add);
+    heard.expect(1L, List.of(1L), 1.0);
   }
 
   @Test
