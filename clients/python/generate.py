@@ -34,7 +34,7 @@ SHAPES = {  # the dicts that operations return
 }
 TIMES = {"at.time_ms": ("Time", "moment_ms"), "since_ms": ("Time", "past_ms"),  # these are not plain durations
          "every_ms": ("Span", "interval_ms")}
-LATER = {"time_limit_ms", "skip_lost"}  # last parameters that the hosts of an earlier version lack
+LATER = {"time_limit_ms", "skip_lost", "by_key"}  # last parameters that the hosts of an earlier version lack
 KINDS = {"value": "Any", "integer": "int", "float": "float", "bool": "bool", "text": "str", "bytes": "bytes",
          "null": "None", "list": "List[Any]", "dict": "Dict[Any, Any]", "tuple": "Tuple[Any, ...]", "set": "Set[Any]",
          "wait": "Optional[float]", "iterable": "Iterable[Any]"}

@@ -53,13 +53,15 @@ class ObjectOperations(Proxy):
         minute at least, or for its whole time if that is shorter."""
         return self._call("expire_after", in_ms(ttl), idle)
 
-    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[Time] = None) -> Answer[Dict[Any, Any]]:
+    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[Time] = None,
+              by_key: Optional[bool] = None) -> Answer[Dict[Any, Any]]:
         """Returns the object's facts from the given number on, oldest first, and waits until there is one. The result
         is {facts: [{number, fact, parts}], next, gap, incarnation}; pass 'next' as 'from' next time. With from=0, or
         when the facts asked for are no longer kept, there are no facts but a gap: {number, state}. Its state is the
         list of facts that gives the object's state after fact 'number'. It is null when the state is too large or the
-        class has none; then read it with the type's own operations."""
-        return self._call("facts", from_, most, in_ms(timeout))
+        class has none; then read it with the type's own operations. With by_key, a dict returns only the facts that
+        change entries, as set, removed or expired with the parts {keys, values}, and a gap has no state."""
+        return self._call("facts", from_, most, in_ms(timeout), *if_given(by_key))
 
     def never_expire(self) -> Answer[bool]:
         """Removes the expiry. Returns true if one was set."""

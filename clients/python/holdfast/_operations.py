@@ -26,21 +26,21 @@ contains.key contains.member contains.name count.item count_down.n cron.call cro
 cron.time_limit_ms cron.zone dead_letters.from dead_letters.most delayed_jobs.after delayed_jobs.most delete.index
 delete.key delete.name delete_slice.start delete_slice.step delete_slice.stop difference.others difference_update.others
 discard.member drain.most every.call every.every_ms every.missed every.name every.time_limit_ms expire.key expire.ttl_ms
-expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.from facts.most facts.wait
-fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys fromkeys.value fromlist.items
-fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value get_at.path get_item.key
-get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start get_slice.step get_slice.stop
-increment.by increment.index increment.initial increment.key increment.name index.item index.start index.stop
-insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method invoke.named
-invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most join.wait
-lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait lease_read.lease_ms
-lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait lost.worker make.args
-make.named make.typeid merge.other merge_over.other next.most next.name next.skip_lost next.wait offer_actor.described
-offer_actor.type offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key pop_or.default_value
-pop_or.key publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value put.wait
-put_back.call put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group put_job.if_taken
-put_job.item put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries put_many.items
-put_many.ttl_ms put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms
+expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.by_key facts.from facts.most
+facts.wait fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys fromkeys.value
+fromlist.items fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value get_at.path
+get_item.key get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start get_slice.step
+get_slice.stop increment.by increment.index increment.initial increment.key increment.name index.item index.start
+index.stop insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method
+invoke.named invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most
+join.wait lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait
+lease_read.lease_ms lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait
+lost.worker make.args make.named make.typeid merge.other merge_over.other next.most next.name next.skip_lost next.wait
+offer_actor.described offer_actor.type offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key
+pop_or.default_value pop_or.key publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value
+put.wait put_back.call put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group
+put_job.if_taken put_job.item put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries
+put_many.items put_many.ttl_ms put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms
 put_many_unique.keys put_many_unique.wait put_nowait.item put_unique.delay_ms put_unique.item put_unique.keep_key_ms
 put_unique.key put_unique.wait range.most range.offset range_after.key range_after.most range_before.keys_only
 range_before.most range_before.offset read.from read.most read.skip_lost read.wait release.delay_ms release.id
@@ -96,13 +96,15 @@ class ObjectOperations(Proxy):
         minute at least, or for its whole time if that is shorter."""
         return self._call("expire_after", in_ms(ttl), idle)
 
-    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[Time] = None) -> Dict[Any, Any]:
+    def facts(self, from_: int = 0, most: int = 1024, timeout: Optional[Time] = None,
+              by_key: Optional[bool] = None) -> Dict[Any, Any]:
         """Returns the object's facts from the given number on, oldest first, and waits until there is one. The result
         is {facts: [{number, fact, parts}], next, gap, incarnation}; pass 'next' as 'from' next time. With from=0, or
         when the facts asked for are no longer kept, there are no facts but a gap: {number, state}. Its state is the
         list of facts that gives the object's state after fact 'number'. It is null when the state is too large or the
-        class has none; then read it with the type's own operations."""
-        return self._call("facts", from_, most, in_ms(timeout))
+        class has none; then read it with the type's own operations. With by_key, a dict returns only the facts that
+        change entries, as set, removed or expired with the parts {keys, values}, and a gap has no state."""
+        return self._call("facts", from_, most, in_ms(timeout), *if_given(by_key))
 
     def never_expire(self) -> bool:
         """Removes the expiry. Returns true if one was set."""

@@ -26,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A stream of the changes of one object, made by {@link SharedObjects#watch}.
@@ -62,9 +61,9 @@ public final class Watch implements ReadStream<WatchEvent> {
   private static final StringValue INCARNATION = new StringValue("incarnation");
 
   private final CallMaker calls;
-  private final Set<Watch> open; // those of the client
   private final ContextInternal context;
   private final Reference object;
+  private final boolean byKey; // for a DictWatch
   private volatile long position;
   private volatile long incarnation;
   private volatile boolean closing; // what fails from now on is no news
@@ -84,13 +83,20 @@ public final class Watch implements ReadStream<WatchEvent> {
   private long failures;
   private boolean ended;
 
-  Watch(CallMaker calls, Set<Watch> open, ContextInternal context, Reference object, long from) {
+  private Watch(CallMaker calls, ContextInternal context, Reference object, long from, boolean byKey) {
     this.calls = calls;
-    this.open = open;
+    this.byKey = byKey;
     this.context = context;
     this.object = object;
     position = from;
     next = from;
+  }
+
+  /** Makes a watch that ends with its client. */
+  static Watch open(CallMaker calls, ContextInternal context, Reference object, long from, boolean byKey) {
+    Watch watch = new Watch(calls, context, object, from, byKey);
+    calls.watches.add(watch);
+    return watch;
   }
 
   /** The number from which another watch of the same incarnation continues after the events reported so far. */
@@ -197,8 +203,10 @@ public final class Watch implements ReadStream<WatchEvent> {
     // The reference to an actor has no incarnation, but the numbers of facts belong to one.
     CallTarget asked = isOfActor() && next != 0 ? new CallTarget(target.name(), incarnation) : target;
     Promise<Object> promise = context.promise();
-    Call call = calls.newCall(asked, "facts", Arguments.positional(Value.of(next),
-        Value.of(Math.min(demand, MOST_AT_A_TIME)), Value.of(WAIT_MS)), promise);
+    Value most = Value.of(Math.min(demand, MOST_AT_A_TIME));
+    Arguments arguments = byKey ? Arguments.positional(Value.of(next), most, Value.of(WAIT_MS), Value.of(true))
+        : Arguments.positional(Value.of(next), most, Value.of(WAIT_MS));
+    Call call = calls.newCall(asked, "facts", arguments, promise);
     asking = call;
     promise.future().onComplete(done -> {
       if (asking == call) {
@@ -290,6 +298,9 @@ public final class Watch implements ReadStream<WatchEvent> {
       target = null;
       next = 0;
       tell();
+    } else if (byKey && failure instanceof HoldfastException.TooLarge && next != 0) {
+      next = 0; // changes that do not fit a frame become a gap
+      tell();
     } else {
       failed(failure);
     }
@@ -298,7 +309,8 @@ public final class Watch implements ReadStream<WatchEvent> {
   private void failed(Throwable failure) {
     boolean passing = failure instanceof Unavailable || failure instanceof Unknown
         || failure instanceof HoldfastException.Timeout;
-    if (!passing || !calls.mayReconnect()) {
+    boolean isAwaited = byKey && incarnation == 0; // listen fails as a call does
+    if (!passing || isAwaited || !calls.mayReconnect()) {
       end(failure);
       return;
     }
@@ -315,7 +327,7 @@ public final class Watch implements ReadStream<WatchEvent> {
       return;
     }
     ended = true;
-    open.remove(this);
+    calls.watches.remove(this);
     events.clear();
     if (asking != null) {
       Call call = asking;

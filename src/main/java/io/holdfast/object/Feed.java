@@ -7,12 +7,14 @@ import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Bookkeeping;
+import io.holdfast.object.KeyedState.ChangedKeys;
 import io.holdfast.object.instance.OpaqueInstance;
 import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +59,10 @@ final class Feed {
   private static final StringValue PARTS = new StringValue("parts");
   private static final StringValue SESSION = new StringValue("session");
 
+  /** A fact on its way into the history, with what it has changed. */
+  private record KeyedFact(Object fact, ChangedKeys changed) {
+  }
+
   private final LiveObject live;
   private final Turn turn;
   private final ObjectState state;
@@ -66,6 +73,8 @@ final class Feed {
   // the first time, from then on as what they were told: most facts of a busy object nobody is told.
   private Object[] ring = new Object[FEWEST_PLACES];
   private int[] weights = new int[FEWEST_PLACES];
+  private DictValue[] keyed; // the facts as told by key, with null if one changes no key; null until somebody asks
+  private long firstKeyed; // no earlier fact can be told by key
   private long first; // the oldest fact kept; next when there is none
   private long next;
   private long weight;
@@ -83,6 +92,7 @@ final class Feed {
   // what was built last, for others at the same number
   private long batchFrom;
   private int batchMost;
+  private boolean batchByKey;
   private DictValue batch;
   private long batchWeight;
   private DictValue gap; // with the present state
@@ -103,6 +113,14 @@ final class Feed {
 
   // ---------------------------------------------------------------- history
 
+  /** The object is about to apply this fact. */
+  void applying(Object fact) {
+    ChangedKeys changed = keyed == null ? null : ((KeyedState) live.object).changesBy(fact);
+    if (changed != null) {
+      turn.showAs(fact, new KeyedFact(fact, changed));
+    }
+  }
+
   /**
    * A turn's facts have gone to the journal.
    *
@@ -112,8 +130,10 @@ final class Feed {
     forgetBuilt();
     for (Object fact : record.facts()) {
       Object shown = turn.shown(fact);
-      if (shown != null) {
-        keep(shown);
+      if (shown instanceof KeyedFact both) {
+        keep(both.fact(), nextByKey(both.changed()));
+      } else if (shown != null) {
+        keep(shown, null);
       }
     }
     if (waiting.isEmpty() && due.isEmpty()) {
@@ -128,10 +148,21 @@ final class Feed {
     return next - 1;
   }
 
-  private void keep(Object fact) {
+  private DictValue nextByKey(ChangedKeys changed) {
+    if (changed == ChangedKeys.TOO_MANY) {
+      firstKeyed = next + 1;
+      return null;
+    }
+    return DictValue.of("number", next, "fact", changed.kind(), "parts",
+        DictValue.of("keys", new ListValue(changed.keys()), "values", new ListValue(changed.values())));
+  }
+
+  private void keep(Object fact, DictValue byKey) {
     int weighs;
     try {
-      weighs = ENTRY_WEIGHT + (int) codec.weigh(fact, limits.getHistoryBytes());
+      // not the sum, because the two forms share their keys and values
+      weighs = ENTRY_WEIGHT + (int) Math.max(codec.weigh(fact, limits.getHistoryBytes()),
+          byKey == null ? 0 : Weight.of(byKey.entries().get(PARTS), limits.getHistoryBytes()));
     } catch (RuntimeException | StackOverflowError e) { // of a user's type: then watchers get the state
       cannotTell(next++, e);
       return;
@@ -146,6 +177,9 @@ final class Feed {
     }
     ring[place(next)] = fact;
     weights[place(next)] = weighs;
+    if (keyed != null) {
+      keyed[place(next)] = byKey;
+    }
     weight += weighs;
     next++;
   }
@@ -166,12 +200,17 @@ final class Feed {
   private void grow() {
     Object[] facts = ring;
     int[] before = weights;
+    DictValue[] keyedBefore = keyed;
     ring = new Object[2 * facts.length];
     weights = new int[ring.length];
+    keyed = keyed == null ? null : new DictValue[ring.length];
     for (long number = first; number < next; number++) {
       int place = (int) (number & facts.length - 1);
       ring[place(number)] = facts[place];
       weights[place(number)] = before[place];
+      if (keyed != null) {
+        keyed[place(number)] = keyedBefore[place];
+      }
     }
   }
 
@@ -180,15 +219,18 @@ final class Feed {
     weight -= weights[place];
     ring[place] = null;
     weights[place] = 0;
+    if (keyed != null) {
+      keyed[place] = null;
+    }
   }
 
   // ---------------------------------------------------------------- watchers
 
   /** See {@link ObjectOperations#facts}. */
-  Future<DictValue> facts(long from, int most, Wait wait) {
+  Future<DictValue> facts(long from, int most, Wait wait, boolean byKey) {
     long last = turn.shownNumber();
     if (from > last + 1 && live.object.forgetsFactNumbers()) {
-      return facts(0, most, wait);
+      return facts(0, most, wait, byKey);
     }
     if (from < 0 || from > last + 1) {
       throw new BadArguments("facts: 'from' must be at most " + (last + 1) + ", because '" + live.name + "' has "
@@ -199,18 +241,29 @@ final class Feed {
     if (most < 1) {
       throw new BadArguments("facts: 'most' is the largest number of facts to return, 1 or more, not " + most);
     }
+    if (byKey && keyed == null) {
+      beginByKey(last + 1);
+    }
     reached = Math.max(reached, from);
+    Supplier<DictValue> telling = () -> tell(from, most, byKey);
     if (wait.isNone()) {
-      DictValue answer = tell(from, most);
+      DictValue answer = telling.get();
       forgetBuilt();
       return Future.succeededFuture(answer);
     }
     if (from < next) {
       wakeSoon();
-      return due.enterOr(wait, () -> tell(from, most), () -> tell(from, most));
+      return due.enterOr(wait, telling, telling);
     }
-    return waiting.enterOr(wait, () -> from < next && inRound.getAsBoolean(), () -> tell(from, most),
-        () -> tell(from, most));
+    return waiting.enterOr(wait, () -> from < next && inRound.getAsBoolean(), telling, telling);
+  }
+
+  private void beginByKey(long number) {
+    if (!(live.object instanceof KeyedState)) {
+      throw new BadArguments("facts: 'by_key' needs a dict, which '" + live.name + "' is not; leave it out");
+    }
+    keyed = new DictValue[ring.length];
+    firstKeyed = number;
   }
 
   /** How many callers wait here. */
@@ -251,17 +304,17 @@ final class Feed {
 
   // ---------------------------------------------------------------- what they are told
 
-  private DictValue tell(long from, int most) {
+  private DictValue tell(long from, int most, boolean byKey) {
     told += ANSWER_WEIGHT;
-    if (from < first) {
-      return tellGap();
+    if (from < first || byKey && from < firstKeyed) {
+      return tellGap(byKey);
     }
-    if (batch == null || batchFrom != from || batchMost != most) {
+    if (batch == null || batchFrom != from || batchMost != most || batchByKey != byKey) {
       try {
-        buildBatch(from, most);
+        buildBatch(from, most, byKey);
       } catch (RuntimeException | StackOverflowError e) { // as in keep
         cannotTell(next - 1, e);
-        return tellGap();
+        return tellGap(byKey);
       }
     }
     told += batchWeight;
@@ -273,16 +326,20 @@ final class Feed {
     gap = null;
   }
 
-  private void buildBatch(long from, int most) {
+  private void buildBatch(long from, int most, boolean byKey) {
     List<Value> facts = new ArrayList<>();
     batchWeight = 0;
     long number = from;
     for (; number < next && facts.size() < most; number++) {
-      facts.add(told(number));
+      DictValue fact = byKey ? keyed[place(number)] : told(number);
+      if (fact != null) {
+        facts.add(fact);
+      }
       batchWeight += weights[place(number)];
     }
     batchFrom = from;
     batchMost = most;
+    batchByKey = byKey;
     batch = answer(new ListValue(facts), number, Value.none());
   }
 
@@ -311,10 +368,17 @@ final class Feed {
     return new DictValue(shown);
   }
 
-  private DictValue tellGap() {
+  private DictValue gapWith(Value present) {
+    long last = turn.shownNumber();
+    return answer(Value.list(), last + 1, DictValue.of("number", last, "state", present));
+  }
+
+  private DictValue tellGap(boolean byKey) {
+    if (byKey) {
+      return gapWith(Value.none());
+    }
     if (gap == null) {
-      long last = turn.shownNumber();
-      gap = answer(Value.list(), last + 1, DictValue.of("number", last, "state", presentState()));
+      gap = gapWith(presentState());
     }
     told += stateWeight;
     return gap;

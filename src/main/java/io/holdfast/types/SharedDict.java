@@ -1,11 +1,13 @@
 package io.holdfast.types;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +181,17 @@ public interface SharedDict<K, V> extends PathOperations {
   @Operation(value = "Returns after how many milliseconds the entry expires; null if it does not. Fails with KeyError "
       + "if the key is missing.", reads = true)
   Future<Optional<Long>> ttl(K key);
+
+  /**
+   * Calls the listener with each change of an entry, in order, on the caller's context, after the change is durable.
+   * Once the Future has succeeded, the listener gets every later change, or a {@link DictChange.Kind#GAP} in its place.
+   * An exception of the listener goes to the context's exception handler, and the changes continue.
+   */
+  default Future<DictListening> listen(Handler<DictChange<K, V>> listener) {
+    // A client's proxy has its own implementation.
+    return Future.failedFuture(new BadArguments("listen is not possible in a batch, in a kit or at a nested dict; "
+        + "call it on the proxy that SharedObjects.dict returns"));
+  }
 
   /** Sets the value of the key for this time, and returns the previous one. */
   default Future<V> put(K key, V value, Duration ttl) {

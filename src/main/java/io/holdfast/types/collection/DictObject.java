@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.object.Expiry;
+import io.holdfast.object.KeyedState;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.types.state.Lifetimes;
@@ -33,7 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
  * the reply is written later and perhaps on another thread.
  */
 @ApiStatus.Internal
-public final class DictObject extends Nestable<DictFact> implements SharedDict<Value, Value> {
+public final class DictObject extends Nestable<DictFact> implements SharedDict<Value, Value>, KeyedState {
   /** The most entries. */
   static final int MAX_ENTRIES = 10_000_000;
   /** The most characters of a key in an error's message. */
@@ -505,6 +506,11 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   @Override
   protected void change(DictFact fact) {
     state.apply(fact);
+  }
+
+  @Override
+  public ChangedKeys changesBy(Object fact) {
+    return state.changesBy((DictFact) fact);
   }
 
   @Override
