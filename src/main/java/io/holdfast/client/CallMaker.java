@@ -29,6 +29,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,9 @@ import java.util.function.Function;
  */
 final class CallMaker {
   private static final long PERSISTENCE_MS = 250; // between attempts to do what must be done
+
+  /** The open watches, which end with the client. */
+  final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
   private final Vertx vertx;
   private final CallPath path;

@@ -138,6 +138,9 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
         // Its chain begins with the predicate's Future, which has to notice a timeout.
         arguments[0] = (Supplier<?>) () -> hold.predicate(() -> (Future<?>) predicate.get());
       }
+      if (DictWatch.isListen(method)) {
+        return DictWatch.begin(calls, this, arguments[0]);
+      }
       return InvocationHandler.invokeDefault(proxy, method, arguments);
     }
     return switch (method.getName()) {

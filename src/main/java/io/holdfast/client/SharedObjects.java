@@ -44,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -108,7 +107,6 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final CallTerms terms; // of new proxies
   private final AtomicReference<BlockingViews> blocking = new AtomicReference<>();
   private final Map<List<?>, TypeModel> models = new ConcurrentHashMap<>();
-  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
   private final Caller unnamed; // the holder of calls without a proxy
   private final Reference hostReference = referenceTo(new RefValue("", "host", 0));
   private final HostOperations host;
@@ -731,9 +729,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private Watch watch(Reference object, long from) {
-    Watch watch = new Watch(calls, watches, (ContextInternal) vertx.getOrCreateContext(), object, from);
-    watches.add(watch);
-    return watch;
+    return Watch.open(calls, (ContextInternal) vertx.getOrCreateContext(), object, from, false);
   }
 
   /**
@@ -741,7 +737,8 @@ public final class SharedObjects implements ProxiesWithOptions {
    * ends its watches. Later calls fail with {@code Unavailable}. The host and the Vert.x instance stay open.
    */
   public Future<Void> close() {
-    Future<Void> unwatched = new StopSteps().runEach(List.copyOf(watches), Watch::close).run(states::close).done();
+    Future<Void> unwatched = new StopSteps().runEach(List.copyOf(calls.watches), Watch::close)
+        .run(states::close).done();
     return calls.close().compose(closed -> unwatched); // that future first, because it has the caller's context
   }
 

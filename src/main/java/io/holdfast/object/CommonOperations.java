@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Runs the operations that objects of every type have. Made for one call. */
@@ -109,8 +110,8 @@ final class CommonOperations implements ObjectOperations {
   }
 
   @Override
-  public Future<DictValue> facts(long from, int most, Wait wait) {
-    return turn.feed(next -> new Feed(live, turn, state, next)).facts(from, most, wait);
+  public Future<DictValue> facts(long from, int most, Wait wait, Optional<Boolean> byKey) {
+    return turn.feed(next -> new Feed(live, turn, state, next)).facts(from, most, wait, byKey.orElse(false));
   }
 
   private DictValue description() {

@@ -12,6 +12,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -94,8 +95,16 @@ public interface ObjectOperations {
       + "one. The result is {facts: [{number, fact, parts}], next, gap, incarnation}; pass 'next' as 'from' next time. "
       + "With from=0, or when the facts asked for are no longer kept, there are no facts but a gap: {number, state}. "
       + "Its state is the list of facts that gives the object's state after fact 'number'. It is null when the state "
-      + "is too large or the class has none; then read it with the type's own operations.", reads = true)
-  Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait);
+      + "is too large or the class has none; then read it with the type's own operations. With by_key, a dict "
+      + "returns only the facts that change entries, as set, removed or expired with the parts {keys, values}, and a "
+      + "gap has no state.", reads = true)
+  Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait,
+      @Default("null") Optional<Boolean> byKey);
+
+  /** Returns the facts as the object has made them. */
+  default Future<DictValue> facts(long from, int most, Wait wait) {
+    return facts(from, most, wait, Optional.empty());
+  }
 
   /** @deprecated Use {@link #callsOfBatch}. */
   @Deprecated

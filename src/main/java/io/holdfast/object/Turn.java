@@ -196,6 +196,9 @@ final class Turn {
       passed.changesState();
     }
     try {
+      if (feed != null) {
+        feed.applying(fact);
+      }
       live.object.applyFact(fact);
     } catch (RuntimeException | Error e) {
       throw live.breakBecause("applying " + fact.getClass().getSimpleName() + " to", e);
@@ -359,6 +362,9 @@ final class Turn {
     for (int i = all.size() - 1; i >= 0; i--) {
       Object fact = facts.remove(facts.size() - 1);
       factNumber--;
+      if (shownAs != null) {
+        shownAs.remove(fact);
+      }
       try {
         all.get(i).run();
       } catch (RuntimeException | Error e) {
