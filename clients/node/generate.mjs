@@ -5,6 +5,7 @@ const model = JSON.parse(readFileSync(new URL('../types.json', import.meta.url),
 
 /** What objects of a type can do besides its operations: see types of the same names in index.d.ts. */
 const MORE = {
+  dict: 'Listened<K, V>',
   queue: 'AsyncIterable<V>, Consumed<V>',
   topic: 'Followed<V>',
   pool: 'Mapped<V>',
@@ -127,7 +128,7 @@ export function declarations() {
   const operations = host.operations.filter(({ name }) => !['create', 'find'].includes(name));
   return `// Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Literal, Mapped, ReadersAndWriter,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Listened, Literal, Mapped, ReadersAndWriter,
   SharedObject,
 } from './index.js';
 

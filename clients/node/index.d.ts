@@ -151,7 +151,12 @@ export interface Holdfast extends Types {
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string | Literal): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
-  at<T = HostedObject>(reference: Reference): T & SharedObject;
+  at<T = HostedObject>(reference: Reference | SharedObject): T & SharedObject;
+  /**
+   * Sets the function that hears when a listener that you have passed to an object has missed events, or has ended.
+   * Without one, the client emits the process warning HOLDFAST_LISTENER.
+   */
+  onListenerNotice(handler: (notice: ListenerNotice) => unknown): void;
   /**
    * Runs up to 1,000 calls of several objects as one: either all take effect or none, and nobody sees a part of it. The
    * function must not await the calls that it makes, but can pass their promises to later ones. Returns their results.
@@ -345,6 +350,40 @@ export type Change =
   | { number: number; fact: string; parts: any }
   /** The facts that give the state after the change of that number; null if they are too large. */
   | { number: number; state: { fact: string; parts: any }[] | null; incarnation?: number };
+
+/** Whether two proxies or references mean the same object. Throws a TypeError for a proxy that was not used yet. */
+export function sameObject(one: SharedObject | Reference, other: SharedObject | Reference): boolean;
+
+export interface ListenerNotice {
+  /** The function or object that you have passed. */
+  readonly listener: any;
+  /** The name of the object; for a child, the name of its parent. */
+  readonly object: string;
+  /** After 'missed', the listener gets further events. After 'ended', it gets none until you pass it again. */
+  readonly kind: 'missed' | 'ended';
+  readonly reason: string;
+}
+
+export type DictChange<K = any, V = any> =
+  | { kind: 'set'; key: K; value: V }
+  | { kind: 'removed' | 'expired'; key: K; value?: undefined }
+  /** Changes may be missing here. Read the dict again; later changes follow as usual. */
+  | { kind: 'gap'; key?: undefined; value?: undefined };
+
+export interface DictListening {
+  /** Stops listening: the listener is not called again. */
+  close(): void;
+  /** Resolves after this or the client is closed. Rejects if it ends for another reason, such as ObjectGone. */
+  readonly ended: Promise<void>;
+}
+
+export interface Listened<K, V> {
+  /**
+   * Calls the listener with each change of an entry, in order, and awaits what it returns. Once the promise has
+   * resolved, the listener gets every later change, or a gap in its place.
+   */
+  listen(listener: (change: DictChange<K, V>) => unknown): Promise<DictListening>;
+}
 
 /** A lock while it is held. Pass it as `guard` to the objects that the lock protects. */
 export interface Hold {

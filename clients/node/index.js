@@ -1,7 +1,10 @@
 'use strict';
 const { HoldfastError, errors } = require('./lib/errors.js');
 const { Holdfast, connect } = require('./lib/holdfast.js');
+const { sameObject } = require('./lib/shared-object.js');
 const { Float, FrozenSet, Opaque, Reference, Tuple } = require('./lib/values.js');
 const { Worker } = require('./lib/worker.js');
 
-module.exports = { connect, Holdfast, Worker, HoldfastError, errors, Reference, Tuple, FrozenSet, Float, Opaque };
+module.exports = {
+  connect, sameObject, Holdfast, Worker, HoldfastError, errors, Reference, Tuple, FrozenSet, Float, Opaque,
+};

@@ -1,6 +1,6 @@
 // Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Literal, Mapped, ReadersAndWriter,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Listened, Literal, Mapped, ReadersAndWriter,
   SharedObject,
 } from './index.js';
 
@@ -244,7 +244,7 @@ export interface SharedCounter extends SharedObject {
  * A dict with every operation of Python's. Entries keep the order in which they were added. Any hashable value can
  * be a key; 1, 1.0 and true are the same key. At most 10,000,000 entries; more fail with TooLarge.
  */
-export interface SharedDict<K = any, V = any> extends SharedObject {
+export interface SharedDict<K = any, V = any> extends SharedObject, Listened<K, V> {
   /**
    * Runs an operation of list, dict or set on the value at this path inside the object, keeps the result, and
    * returns what the operation returns. A path lists the keys and indexes that lead to the value. Arguments are a

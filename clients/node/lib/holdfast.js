@@ -7,13 +7,13 @@ const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { asKey } = require('./opaque.js');
 const { Session } = require('./session.js');
-const { Caller, Target } = require('./shared-object.js');
+const { Caller, SharedObject, TARGET, Target } = require('./shared-object.js');
 const { States } = require('./states.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
 const { together } = require('./together.js');
 const { Unmade } = require('./unmade.js');
-const { Reference } = require('./values.js');
+const { Reference, callable } = require('./values.js');
 
 const DEFAULT_PORT = 7870;
 const DEFAULT_LEASE_MS = 10_000;
@@ -90,6 +90,11 @@ class Holdfast {
 
   constructor(session) {
     this.#session = session;
+    session.revive = (reference, ofClass) => {
+      if (reference.name.includes('*')) return this.at(reference); // a child
+      const proxy = () => (reference.incarnation === 0 ? this.#actor(reference) : this.at(reference));
+      return ofClass ? callable(reference, proxy) : reference;
+    };
     this.host = this.at(new Reference('', 'host', 0));
     this.#states = new States(this.host, session);
   }
@@ -175,7 +180,17 @@ class Holdfast {
 
   /** The object that a reference names, and never another one. */
   at(reference) {
+    if (reference instanceof SharedObject) {
+      const type = Object.keys(PROXIES).find((name) => reference instanceof PROXIES[name]);
+      return this.#proxy(type, reference[TARGET].pinned());
+    }
     return this.#proxy(reference.type, new Target(undefined, { reference }));
+  }
+
+  /** Sets the function that hears when a listener has missed events, or has ended. */
+  onListenerNotice(handler) {
+    if (typeof handler !== 'function') throw new TypeError('onListenerNotice needs a function, such as (notice) => …');
+    this.#session.listeners.onNotice = handler;
   }
 
   /** Runs the calls that `record` makes as one: all take effect, or none. It gets a function for the objects. */

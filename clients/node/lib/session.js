@@ -3,7 +3,9 @@ const { backoffMs } = require('./backoff.js');
 const { CallNumbers } = require('./call-numbers.js');
 const { errors } = require('./errors.js');
 const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
+const { Listeners } = require('./listeners.js');
 const { Lookout, PING_EVERY_MS, SILENT_MS } = require('./lookout.js');
+const { Outbox } = require('./outgoing.js');
 const { SessionLife } = require('./session-life.js');
 const { decode } = require('./values.js');
 
@@ -60,6 +62,12 @@ class Session {
 
   /** Functions to call when the session is lost, or may be: what it held may belong to others. */
   lossHandlers = new Set();
+
+  listeners = new Listeners(this);
+  outbox = new Outbox(this);
+
+  /** What the program gets for a reference in a result. A second argument says whether a user's class has sent it. */
+  revive = (reference) => reference;
 
   /** @param {{host: string, port: number}[]} places @param {object} options those of connect(), complete */
   constructor(places, options) {
@@ -269,7 +277,7 @@ class Session {
     try {
       if (answer.type === 'err') this.#refused(call, errorOf(answer, this.#link?.server));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
-      else this.#give(call, decode(answer.body.result ?? null), confirm);
+      else this.#give(call, decode(answer.body.result ?? null, (at) => this.revive(at, call.ofClass)), confirm);
     } catch (unreadable) {
       const error = new errors.Unknown(
         `${call.op} was answered, but the answer cannot be read: ${unreadable.message}`);

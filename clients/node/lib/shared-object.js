@@ -1,8 +1,10 @@
 'use strict';
 const { inspect } = require('node:util');
 const { HoldfastError, errors } = require('./errors.js');
+const { isTransient, pause } = require('./listeners.js');
 const { asKey } = require('./opaque.js');
-const { Reference, encode } = require('./values.js');
+const { Outgoing, standInFor } = require('./outgoing.js');
+const { Reference, encode, hasCode } = require('./values.js');
 const { cameLate } = require('./versions.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
@@ -24,6 +26,9 @@ const SESSION = Symbol('session');
 
 /** The signal of a hold, for the client itself: a program that reads `signal` asks to hear of a loss. */
 const SIGNAL = Symbol('signal');
+
+/** The generator behind watch() and a dict's listen(). */
+const WATCH = Symbol('watch');
 
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
@@ -61,7 +66,7 @@ class Operation {
 
 const COMMON = Object.fromEntries(Object.entries({
   describe: [], drop: [], expire_after: ['ttl_ms', 'idle'], never_expire: [], batch: ['calls'],
-  facts: ['from', 'most', 'wait'],
+  facts: ['from', 'most', 'wait', 'by_key'],
 }).map(([name, parameters]) => [name, new Operation(name, parameters)]));
 
 /**
@@ -157,6 +162,16 @@ function onAbort(signal, cancel) {
   return () => cancels.delete(cancel);
 }
 
+/** @param {string | undefined} args the JSON of the arguments, if the caller has it */
+function outgoingOf(target, operation, given, args) {
+  const outgoing = new Outgoing();
+  const takesListeners = !operation.parameters && target.reference?.incarnation !== 0; // not built in, and no actor
+  const orStandIn = (value, position) => (
+    !(value instanceof SharedObject) && hasCode(value) ? outgoing.candidate(value, position) : value);
+  outgoing.text = args ?? outgoing.collect(() => operation.encode(takesListeners ? given.map(orStandIn) : given));
+  return outgoing;
+}
+
 /** What the calls of a proxy have in common: all but the object. */
 class Caller {
   #session;
@@ -188,7 +203,8 @@ class Caller {
     return this.#session;
   }
 
-  async call(target, operation, given, args = operation.encode(given)) {
+  async call(target, operation, given, args) {
+    const outgoing = args instanceof Outgoing ? args : outgoingOf(target, operation, given, args);
     const madeMs = performance.now();
     const { signal, guard, idempotencyKey, timeout = operation.timeout(given) } = this.#terms;
     signal?.throwIfAborted();
@@ -200,19 +216,21 @@ class Caller {
     let call;
     const forget = signal && onAbort(signal, () => {
       if (call.name === undefined) call.reject(signal.reason); // its object is still being found
+      else if (call.giveUp) call.giveUp(signal.reason); // it is in the outbox
       else this.#session.cancel(call);
     });
     const hold = this.#holder?.hold;
     try {
       for (let gone; ;) {
         call = {
-          op: operation.name, args, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
+          op: operation.name, args: outgoing.text, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
           guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases, overload: operation.overload,
+          ofClass: !operation.parameters,
         };
         if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
         try {
-          const answer = this.#send(target, call, gone);
+          const answer = this.#send(target, call, outgoing, gone);
           const result = await (hold && operation.name === 'lost'
             ? hold.lost(given[0], answer, this.#terms.asked) : answer);
           hold?.learn(result, madeMs);
@@ -241,10 +259,11 @@ class Caller {
   }
 
   /** @param {{error: Error, call: object} | undefined} gone the same call at an object that is gone */
-  #send(target, call, gone) {
+  #send(target, call, outgoing, gone) {
     const send = (at) => {
       if (at.incarnation === gone?.call.incarnation) return Promise.reject(gone.error); // it still has the name
-      return this.#session.call(Object.assign(call, { at, name: at.name, incarnation: at.incarnation }));
+      Object.assign(call, { at, name: at.name, incarnation: at.incarnation });
+      return this.#session.outbox.send(call, outgoing);
     };
     if (target.ready) return send(target.ready);
     return new Promise((resolve, reject) => {
@@ -280,8 +299,9 @@ class SharedObject {
 
   /** A proxy inside a value stands for its reference. */
   toJSON() {
-    if (!this.#target.reference) throw new TypeError('this object was not used yet; pass await object.reference()');
-    return this.#target.reference;
+    const reference = this.#target.reference ?? standInFor(this.#target);
+    if (!reference) throw new TypeError('this object was not used yet; pass await object.reference()');
+    return reference;
   }
 
   get [TARGET]() {
@@ -321,19 +341,22 @@ class SharedObject {
   /** Runs the calls that `record` makes on its argument as one: all of them take effect, or none. */
   async batch(record) {
     const calls = [];
+    const outgoing = new Outgoing();
     let send;
     const sent = new Promise((resolve) => {
       send = resolve;
     });
     record(Object.create(this, { [CALL]: { value: (operation, given) => {
       if (!send) throw new TypeError('the batch has been sent and takes no more calls');
-      const index = calls.push(`{"op":${encode(operation.name)},"args":${operation.encode(given)}}`) - 1;
+      const args = outgoing.collect(() => operation.encode(given));
+      const index = calls.push(`{"op":${encode(operation.name)},"args":${args}}`) - 1;
       this.#target.prepare(operation, given);
       const answer = sent.then((results) => results[index]);
       answer.catch(() => {}); // whoever awaits the batch hears of it
       return answer;
     } } }));
-    const results = this[CALL](COMMON.batch, [], `[[${calls.join()}]]`);
+    outgoing.text = `[[${calls.join()}]]`;
+    const results = this[CALL](COMMON.batch, [], outgoing);
     send(results);
     send = undefined;
     return results;
@@ -344,16 +367,29 @@ class SharedObject {
    * no longer kept: the facts that lead to the state after that number. If the object was gone after an interruption,
    * it goes on at the next one of the name, with {number, state, incarnation}. So it does at an actor that was removed.
    */
-  async* watch(from = 0) {
+  watch(from = 0) {
+    return this[WATCH](from);
+  }
+
+  /** @param {true | undefined} byKey for a listener: once it has begun, it outlasts outages and oversized changes */
+  async* [WATCH](from, byKey) {
+    let failures; // in a row; undefined unless a listener has begun
     let isNext = false;
     let life; // of an actor: its reference has no incarnation, but the numbers of facts belong to one
     for (let next = from; ;) {
       let answer;
       try {
-        answer = await this.#caller.call(life ?? this.#target, COMMON.facts, [next, MOST_FACTS, WATCH_MS]);
+        answer = await this.#caller.call(life ?? this.#target, COMMON.facts, [next, MOST_FACTS, WATCH_MS, byKey]);
+        if (byKey) failures = 0;
       } catch (error) {
+        const isTooLarge = error instanceof errors.TooLarge && next !== 0;
+        if (failures !== undefined && !this[SESSION].isClosing && (isTooLarge || isTransient(error))) {
+          if (isTooLarge) next = 0;
+          await pause(failures++);
+          continue;
+        }
         if (error instanceof errors.Unknown) continue; // the session was lost, and reading again does no harm
-        const goesOn = life ? error instanceof errors.ObjectGone : this.#target.isByName && cameLate(error);
+        const goesOn = life && !byKey ? error instanceof errors.ObjectGone : this.#target.isByName && cameLate(error);
         if (!goesOn) throw error;
         life = undefined;
         next = 0;
@@ -361,7 +397,7 @@ class SharedObject {
         continue;
       }
       const at = this.#target.reference;
-      if (at?.incarnation === 0) {
+      if (at && (byKey || at.incarnation === 0)) {
         life ??= new Target(undefined, { reference: new Reference(at.name, at.type, answer.incarnation) });
       }
       if (answer.gap) yield isNext ? { ...answer.gap, incarnation: answer.incarnation } : answer.gap;
@@ -372,4 +408,12 @@ class SharedObject {
   }
 }
 
-module.exports = { CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, onAbort };
+/** Whether two proxies or references mean the same object. */
+function sameObject(one, other) {
+  const [a, b] = [one, other].map((each) => (each instanceof SharedObject ? each.toJSON() : each));
+  return a instanceof Reference && b instanceof Reference && a.name === b.name && a.incarnation === b.incarnation;
+}
+
+module.exports = {
+  CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, WATCH, onAbort, sameObject,
+};

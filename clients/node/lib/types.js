@@ -1,13 +1,12 @@
 'use strict';
 const { consume } = require('./consumer.js');
+const { listen } = require('./dict-listening.js');
 const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
+const { camel } = require('./listeners.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
 const { map } = require('./pool-map.js');
 const { CALL, Operation, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
-
-/** `put_nowait` is `putNowait`, as in the Java client. */
-const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
 
 /** The class of the proxies of each built-in type, by the type's name. */
 const PROXIES = Object.create(null);
@@ -71,6 +70,11 @@ for (const type of ['queue', 'joinable_queue']) {
     return fail.call(this, id, error instanceof Error ? error.stack ?? String(error) : error, ...rest);
   });
 }
+
+define('dict', 'listen', function listenWith(listener) {
+  if (Object.hasOwn(this, CALL)) throw new TypeError('listen is not possible in a batch; call it outside');
+  return listen(this, listener);
+});
 
 define('pool', 'map', function mapWith(name, items, options) {
   return map(this, name, items, options);

@@ -6,6 +6,7 @@ const { Opaque, fromSource, toSource } = require('./opaque.js');
 const DEEPEST = 100;
 const MOST_WARNINGS = 100;
 const warned = new Set();
+let heldWarnings; // see encodeTentatively
 
 /** A Python tuple, for keys of dicts and members of sets: `Tuple.of('a', 1)`. Everywhere else an array will do. */
 class Tuple extends Array {
@@ -42,29 +43,63 @@ class Reference {
   }
 }
 
+/** For each reference that can be called, a function that returns its proxy. */
+const proxies = new WeakMap();
+
+/** Promises, JSON and test frameworks look for these in any object. */
+const PROBED = new Set(['then', 'toJSON', 'asymmetricMatch', 'inspect']);
+
+// The trap is behind the class, so that a reference that can be called is compared, cloned and printed like any other.
+Object.setPrototypeOf(Reference.prototype, new Proxy({}, {
+  get(base, name, reference) {
+    if (typeof name !== 'string' || name in base || PROBED.has(name) || !proxies.has(reference)) {
+      return Reflect.get(base, name, reference);
+    }
+    const proxy = proxies.get(reference)();
+    return proxy[name]?.bind(proxy);
+  },
+}));
+
+/**
+ * Gives a reference the methods of its object.
+ *
+ * @param {Reference} reference
+ * @param {() => object} makeProxy
+ * @returns {Reference}
+ */
+function callable(reference, makeProxy) {
+  let proxy; // only one, because each proxy of a lock is a holder of its own
+  proxies.set(reference, () => (proxy ??= makeProxy()));
+  return reference;
+}
+
 const READERS = {
   $bytes: (text) => Buffer.from(text, 'base64'),
-  $tuple: (items) => Tuple.from(items, decode),
-  $set: (items) => new Set(items.map(decode)),
-  $frozenset: (items) => new FrozenSet(items.map(decode)),
+  $tuple: (items, revive) => Tuple.from(decode(items, revive)),
+  $set: (items, revive) => new Set(items.map((item) => decode(item, revive))),
+  $frozenset: (items, revive) => new FrozenSet(items.map((item) => decode(item, revive))),
   $int: (text) => BigInt(text),
   $float: (text) => ({ inf: Infinity, '-inf': -Infinity })[text] ?? NaN,
-  $dict: (entries) => new Map(entries.map(([key, value]) => [decode(key), decode(value)])),
+  $dict: (entries, revive) => new Map(entries.map(([key, value]) => [decode(key, revive), decode(value, revive)])),
   $datetime: (text) => new WrittenDate(text),
-  $ref: ({ name, type, incarnation }) => new Reference(name, type, incarnation),
-  $source: fromSource, // not on the wire: see parseFrame
+  $ref: ({ name, type, incarnation }, revive) => revive(new Reference(name, type, incarnation)),
+  $source: (source) => fromSource(source), // not on the wire: see parseFrame
 };
 
-/** The value that parsed JSON stands for. Changes the JSON in place, as most of it stays as it is. */
-function decode(json) {
+/**
+ * The value that parsed JSON stands for. Changes the JSON in place, as most of it stays as it is.
+ *
+ * @param {(reference: Reference) => unknown} revive what the program gets for a reference
+ */
+function decode(json, revive = (reference) => reference) {
   if (json === null || typeof json !== 'object') return json;
   const keys = Object.keys(json);
   if (keys.length === 1 && /^\$[^$]/.test(keys[0])) {
-    return Object.hasOwn(READERS, keys[0]) ? READERS[keys[0]](json[keys[0]]) : new Opaque(json);
+    return Object.hasOwn(READERS, keys[0]) ? READERS[keys[0]](json[keys[0]], revive) : new Opaque(json);
   }
   for (const key of keys) {
     const item = json[key];
-    if (item !== null && typeof item === 'object') json[key] = decode(item);
+    if (item !== null && typeof item === 'object') json[key] = decode(item, revive);
   }
   if (!keys.some((key) => key.startsWith('$$'))) return json;
   return Object.fromEntries(keys.map((key) => [key.replace(/^\$\$/, '$'), json[key]]));
@@ -84,6 +119,49 @@ function encode(value, depth = 1) {
     case 'object': return value === null ? 'null' : object(value, depth);
     default: throw new TypeError(`a ${typeof value} is no value`);
   }
+}
+
+/**
+ * Encodes a value that may turn out to be a listener.
+ *
+ * @param {unknown} value
+ * @returns {() => string} returns, throws and warns as encode() would have
+ */
+function encodeTentatively(value) {
+  const outer = heldWarnings;
+  const warnings = heldWarnings = new Set();
+  try {
+    const text = encode(value);
+    return () => {
+      warnings.forEach((message) => warn(message));
+      return text;
+    };
+  } catch (error) {
+    return () => {
+      throw error;
+    };
+  } finally {
+    heldWarnings = outer;
+  }
+}
+
+const VALUE_CLASSES = [Array, ArrayBuffer, Date, Error, Float, Map, Opaque, Promise, Reference, Set];
+
+/**
+ * Whether this is a function, or an object with methods that is not one of the usual values.
+ *
+ * @param {unknown} value
+ * @returns {boolean}
+ */
+function hasCode(value) {
+  if (value === null || typeof value !== 'object') return typeof value === 'function';
+  if (ArrayBuffer.isView(value) || VALUE_CLASSES.some((type) => value instanceof type)) return false;
+  for (let at = value; at && at !== Object.prototype; at = Object.getPrototypeOf(at)) {
+    const isMethod = (key) => key !== 'constructor' && key !== 'toJSON'
+      && typeof Object.getOwnPropertyDescriptor(at, key).value === 'function';
+    if (Object.getOwnPropertyNames(at).some(isMethod)) return true;
+  }
+  return false;
 }
 
 function number(value) {
@@ -108,7 +186,8 @@ function time(date) {
  * @param {string} message
  */
 function warn(message) {
-  if (warned.has(message) || warned.size >= MOST_WARNINGS) return;
+  heldWarnings?.add(message);
+  if (heldWarnings || warned.has(message) || warned.size >= MOST_WARNINGS) return;
   warned.add(message);
   process.emitWarning(message, { code: 'HOLDFAST_LOST_CONTENTS' });
 }
@@ -210,4 +289,4 @@ function object(value, depth) {
   return `{${entries.join()}}`;
 }
 
-module.exports = { Float, FrozenSet, Opaque, Reference, Tuple, decode, encode };
+module.exports = { Float, FrozenSet, Opaque, Reference, Tuple, callable, decode, encode, encodeTentatively, hasCode };

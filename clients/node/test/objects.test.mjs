@@ -207,7 +207,7 @@ test('an object of a class of others has the methods that it has there', async (
   assert.deepEqual(await bob.reference(), new Reference('bob', 'Employee', 5));
   await holdfast.list('staff').append(bob);
   assert.deepEqual(calls.at(-1).args, [{ $ref: { name: 'bob', type: 'Employee', incarnation: 5 } }]);
-  await assert.rejects(holdfast.list('staff').append(holdfast.dict()), /await object.reference\(\)/);
+  assert.throws(() => JSON.stringify(holdfast.dict()), /await object.reference\(\)/);
 });
 
 test('for await takes items until the queue is shut down', async () => {
