@@ -6,6 +6,7 @@ import os
 import re
 import threading
 import time
+import weakref
 from types import BuiltinMethodType, CoroutineType, MethodType
 from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Set, Tuple, TypeVar, Union
 
@@ -156,6 +157,7 @@ class _Inbox:
 
     def __init__(self, owner: "Listeners", root: str, first: Dict[str, Any]) -> None:
         self._owner, self._root = owner, root
+        self._line = owner.line  # a listener keeps its connection alive
         self._stream, self._next = first["stream"], first["next"]
         self._by_number: Dict[int, _Registration] = {}
         self._by_identity: Dict[Any, _Registration] = {}
@@ -237,12 +239,17 @@ class Listeners:
     """The listeners of one connection for threads. A subclass has the differences for asyncio."""
 
     def __init__(self, line: Any, on_notice: Callable[[ListenerNotice], Any] = _warn) -> None:
-        self.line, self.on_notice = line, on_notice
+        self._line = weakref.ref(line)  # without a cycle, a private host ends as soon as its last proxy does
+        self.on_notice = on_notice
         self.lock = threading.RLock()  # never held during a call
         self.numbers = itertools.count(1)
         self.inboxes: Dict[str, _Inbox] = {}  # by the name of the root object
         self._classes: Dict[Tuple[str, str, int], Dict[str, Places]] = {}  # what $listeners has answered
         self._pid = os.getpid()
+
+    @property
+    def line(self) -> Any:
+        return self._line()
 
     def is_open(self) -> bool:
         """A child process leaves the listeners to its parent."""

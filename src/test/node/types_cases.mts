@@ -114,3 +114,9 @@ declare module 'holdfast' {
 (await holdfast.actor('booking', buyer).describe('de')).trim();
 // @ts-expect-error its own cancel takes a number
 await holdfast.actor('booking', buyer).cancel('7');
+
+const listening = await holdfast.dict<string, Job>().listen((change) => change.kind === 'set' && change.value.row);
+listening.close();
+// @ts-expect-error: only a change of the kind 'set' has a value
+await holdfast.dict<string, Job>('rows').listen((change) => change.value.row);
+holdfast.onListenerNotice(({ kind, listener }) => kind === 'ended' && holdfast.at(jobs).join(listener));
