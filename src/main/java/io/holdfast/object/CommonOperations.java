@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Runs the operations that objects of every type have. Made for one call. */
-final class CommonOperations implements ObjectOperations {
+final class CommonOperations implements ServedOperations {
   private static final int MOST_LISTED = 1000;
 
   private final LiveObject live;

@@ -226,7 +226,7 @@ final class Feed {
 
   // ---------------------------------------------------------------- watchers
 
-  /** See {@link ObjectOperations#facts}. */
+  /** See {@link ServedOperations#facts}. */
   Future<DictValue> facts(long from, int most, Wait wait, boolean byKey) {
     long last = turn.shownNumber();
     if (from > last + 1 && live.object.forgetsFactNumbers()) {

@@ -12,7 +12,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -22,9 +21,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {
-  /** The operations as declared here. */
+  /** The operations as the host serves them. */
   @ApiStatus.Internal
-  TypeModel MODEL = TypeModel.of(ObjectOperations.class);
+  TypeModel MODEL = TypeModel.of(ServedOperations.class);
 
   @Operation(value = "Returns the object's name, type, incarnation and options, the number of its facts, and what its "
       + "type adds. 'waiting' is the number of waiting callers, without those whose clients have lost their "
@@ -95,16 +94,8 @@ public interface ObjectOperations {
       + "one. The result is {facts: [{number, fact, parts}], next, gap, incarnation}; pass 'next' as 'from' next time. "
       + "With from=0, or when the facts asked for are no longer kept, there are no facts but a gap: {number, state}. "
       + "Its state is the list of facts that gives the object's state after fact 'number'. It is null when the state "
-      + "is too large or the class has none; then read it with the type's own operations. With by_key, a dict "
-      + "returns only the facts that change entries, as set, removed or expired with the parts {keys, values}, and a "
-      + "gap has no state.", reads = true)
-  Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait,
-      @Default("null") Optional<Boolean> byKey);
-
-  /** Returns the facts as the object has made them. */
-  default Future<DictValue> facts(long from, int most, Wait wait) {
-    return facts(from, most, wait, Optional.empty());
-  }
+      + "is too large or the class has none; then read it with the type's own operations.", reads = true)
+  Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait);
 
   /** @deprecated Use {@link #callsOfBatch}. */
   @Deprecated

@@ -308,7 +308,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Whether objects of every type have the operation. */
   private static boolean isCommon(OperationModel operation) {
-    return operation.method() != null && operation.method().getDeclaringClass() == ObjectOperations.class;
+    return operation.method() != null && (operation.method().getDeclaringClass() == ObjectOperations.class
+        || operation.method().getDeclaringClass() == ServedOperations.class);
   }
 
   /** @throws HoldfastException when the call must not run */
