@@ -35,6 +35,7 @@ CHAPTERS: Dict[str, List[Class]] = {
                holdfast.Totals],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
+                            holdfast.DictChange, holdfast.DictListening, holdfast.ListenerNotice,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job, sharing.Share],
 }
 DOCUMENTED = [each for classes in CHAPTERS.values() for each in classes]

@@ -10,10 +10,12 @@ from typing import TYPE_CHECKING, Any
 
 from .actor_proxies import returned as returned
 from .calls import Answer, Fact, State, Successor, batch, guarded, idempotent, watch, within
+from .dict_changes import DictChange as DictChange, DictListening as DictListening
 from .errors import (BadArguments, Broken, Cancelled, Denied, Empty, Failed, Full, Gap, HoldfastError, NoSuchObject,
                      NoSuchOperation, NotOwner, ObjectGone, RemoteTraceback, ShutDown, StaleToken, Timeout, TooLarge,
                      Unavailable, Unknown, WrongType)
 from .holds import Held
+from .listeners import ListenerNotice as ListenerNotice
 from .manager import Manager
 from .proxy import Proxy, pinned
 from .proxies import operations_of

@@ -25,6 +25,7 @@ from .aio_states import States
 from .calls import batch, guarded, idempotent, watch, within
 from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
+from .listeners import ListenerNotice
 from .locks import WORKERS
 from .manager import Registry
 from .namesakes import chosen_by
@@ -200,6 +201,13 @@ class Manager(Registry, States, _Objects):
         """Runs calls of several objects together, all or none; see Together. `guard` is a lock that the program holds:
         if it has lost the lock, the batch fails with StaleToken."""
         return Together(self.host if guard is None else guarded(self.host, guard))
+
+    def on_listener_notice(self, handler: Callable[[ListenerNotice], Any]) -> None:
+        """Sets the function that hears when a listener that you have passed to an object has missed events, or has
+        ended. It runs as that listener does. Without one, the client logs a warning."""
+        if not callable(handler):
+            raise TypeError("on_listener_notice needs a function, such as lambda notice: …")
+        self._line.listeners.on_notice = handler
 
     def pipeline(self) -> Pipeline:
         """Sends many calls without waiting for each answer; see Pipeline."""

@@ -9,6 +9,7 @@ from collections import deque
 from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
 
 from .actor_names import proxy_type
+from .aio_listeners import AsyncListeners
 from .aio_proxies import classes
 from .aio_proxy import pinned
 from .backoff import backoff_pause
@@ -101,6 +102,7 @@ class Connection:
         self.loop: Any = None
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
+        self.listeners = AsyncListeners(self)
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
         self.proxy_types: Dict[str, Any] = {}  # those that the program has not been warned of yet
         self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
@@ -181,6 +183,11 @@ class Connection:
         call.wake = self.loop.create_future()
         if self.dropped:
             self._drop()
+        if not self.listeners.holds_back(call):
+            self.enqueue(call)
+
+    def enqueue(self, call: Call) -> None:
+        """Sends a posted call as soon as the host has room for it."""
         if self.backlog or not self.writable or len(self.session.pending) >= self.session.most_calls - 8:
             self.backlog.append(call)
         else:
@@ -499,6 +506,7 @@ class Connection:
             self.backlog.popleft()
             if not first.done:
                 self._answered(first)
+        self.listeners.expire()
         self._fail(lambda call: session.overdue(call, self.away_since))
         silence = self._silence()
         if self.stream is not None:

@@ -14,8 +14,10 @@ from .aio_holders import for_calling_task, of_calling_task, running_holder
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
+from .dict_changes import DictChange, DictListening
 from .errors import HoldfastError, NotOwner
 from .holders import Claim
+from .listeners import Outgoing, may_pass_listener
 from .options import if_given
 from .protocol import Call
 from .proxy import MOST_MADE
@@ -83,6 +85,11 @@ class Dict(operations.DictOperations[K, V]):
     def at(self, *path: Any) -> Inner:
         """The value at this path: await ages.at("ann").append(41)"""
         return Inner(self, path)
+
+    async def listen(self, listener: Callable[[DictChange], Any]) -> "DictListening[asyncio.Future[None]]":
+        """Calls the listener with each change of an entry, in order, and awaits it if it is async. Once this has
+        returned, the listener gets every later change, or a gap in its place."""
+        return await DictListening(await self, listener, asyncio.get_running_loop().create_future())._begin()
 
 
 class Set(operations.SetOperations[V]):
@@ -452,15 +459,31 @@ class Workers(operations.PoolOperations[V]):
 class Remote(Proxy):
     """An object of somebody's own class. Its methods are those of the class, as coroutines."""
 
-    __slots__ = ()
+    __slots__ = ("_hashed",)  # what its first hash was made from, because a hash must not change
     _kind: Any = None  # the class, if it is an actor and the program has named that
 
     def __getattr__(self, name: str) -> Callable[..., Answer[Any]]:
         if name[:1] == "_":
             raise AttributeError(name)
         via = for_method(self, name)
-        return method_at(self, name, lambda *args, **named: (via._send(name, encoded_named(args, named)) if named
-                                                             else via._call(name, *args)))
+
+        def call(*args: Any, **named: Any) -> Any:
+            if may_pass_listener(via, args, named):
+                return via._line.listeners.call(Outgoing(via, name, args, named))
+            return via._send(name, encoded_named(args, named)) if named else via._call(name, *args)
+        return method_at(self, name, call)
+
+    def _identity(self) -> Any:
+        """Until its object is found, a proxy equals only itself."""
+        return getattr(self, "_hashed", None) or (
+            (self._at.name, self._line.settings.addresses) if self._making is None else id(self))
+
+    def __eq__(self, other: object) -> bool:
+        return self._identity() == other._identity() if isinstance(other, Remote) else NotImplemented
+
+    def __hash__(self) -> int:
+        self._hashed = self._identity()
+        return hash(self._hashed)
 
 
 classes: DictOf[str, Type[Proxy]] = {

@@ -202,8 +202,9 @@ class Successor(State):
 class _Watch:
     """Where a watch is. It goes on at the next object of the name, unless the proxy means one object."""
 
-    def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[Time]) -> None:
+    def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[Time], by_key: bool = False) -> None:
         self.proxy, self.timeout = proxy, in_ms(timeout)
+        self.by_key = (True,) if by_key else ()  # an earlier host lacks the parameter
         self.at = 0 if after is None else after + 1
         self.life = 0  # the object; 0 for the one that has the name now
         self.lost: Optional[HoldfastError] = None  # why the last one cannot be watched
@@ -213,7 +214,7 @@ class _Watch:
         proxy = self.proxy
         if self.life and INCARNATION not in proxy._tail:
             proxy = proxy._with(_tail=proxy._tail + INCARNATION + str(self.life), _asked=None)
-        return proxy._call("facts", self.at, 1024, self.timeout)
+        return proxy._call("facts", self.at, 1024, self.timeout, *self.by_key)
 
     def failed(self, error: HoldfastError) -> None:
         """Returns if it is worth to ask again."""

@@ -4,19 +4,25 @@ The classes they extend add what Python lacks: each operation of the type, by it
 # mypy: disable-error-code="no-any-return,override,misc"
 from abc import ABCMeta
 from collections.abc import MutableMapping, MutableSequence, MutableSet
+from typing import TYPE_CHECKING
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
 from . import _operations as operations, natives
 from .actor_names import for_method, method_at
 from .arguments import entries_of, items_of, value_of
 from .consumer import Consumer
+from .dict_changes import DictChange, DictListening
 from .errors import NoSuchOperation
+from .listeners import Outgoing, finish, may_pass_listener
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .options import if_given
 from .proxy import Proxy, classes
 from .times import Span, Time, in_ms, wait_of
 from .unreadable import error_text
 from .values import encoded_named
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
 
 __all__ = ["Array", "Barrier", "BoundedSemaphore", "Condition", "Counter", "Dict", "Event", "JoinableQueue", "Latch",
            "Limiter", "List", "Lock", "Namespace", "Queue", "RLock", "RWLock", "Remote", "Schedule", "Semaphore", "Set",
@@ -202,6 +208,13 @@ class Dict(operations.DictOperations[K, V], natives.MutableMapping[K, V]):
     def at(self, *path: Any) -> Inner:
         """The value at this path, to change it in place: d.at("ann", "ages").append(41)"""
         return Inner(self, path)
+
+    def listen(self, listener: Callable[[DictChange], Any]) -> "DictListening[Future[None]]":
+        """Calls the listener with each change of an entry, in order, on a background thread. Once this has returned,
+        the listener gets every later change, or a gap in its place."""
+        from concurrent.futures import Future  # not every program needs it
+        ended: Future[None] = Future()
+        return finish(DictListening(self, listener, ended)._begin())
 
 
 class Set(operations.SetOperations[V], natives.MutableSet[V]):
@@ -452,6 +465,8 @@ class _Method:
         self.object, self.name = object, name
 
     def __call__(self, /, *args: Any, **named: Any) -> Any:
+        if may_pass_listener(self.object, args, named):
+            return self.object._line.listeners.call(Outgoing(self.object, self.name, args, named))
         if not named:
             return self.object._call(self.name, *args)
         return self.object._send(self.name, encoded_named(args, named))

@@ -17,6 +17,7 @@ from typing import Any, Callable, Deque, Iterator, List, Optional, Set, Tuple
 from .backoff import backoff_pause
 from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .keeper import Keeper
+from .listeners import Listeners
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import close_at_exit, connections
@@ -53,6 +54,7 @@ class Connection:
         self.has_hosted = False  # whether that manager has asked for an object of a worker
         self.pickled: Set[bool] = set()  # not empty once one of its proxies was
         self.guests: Any = weakref.WeakValueDictionary()  # unpickled proxies, which may be of another manager
+        self.listeners = Listeners(self)
         self._begin()
         connections.add(self)
 
@@ -95,6 +97,7 @@ class Connection:
         self.keeper.silence()
         self._begin()
         self.on_lost = []
+        self.listeners = Listeners(self, self.listeners.on_notice)
         if stream is not None:
             stream.close()
 
@@ -809,13 +812,16 @@ class Connection:
         interrupted = self._is_interrupted()
         with contextlib.nullcontext() if interrupted else self.sending:
             self.session.end()
-        for call in self.session.unanswered():
+        unanswered = self.session.unanswered()
+        for call in unanswered:
             self.session.settle(call)
             call.error = (Unknown if call.sent else Unavailable)("%s: this manager was closed" % call)
             self._answered(call)
         if interrupted:
             self._leave_elsewhere()
             return
+        if any(call.op in ("$events", "facts") for call in unanswered):
+            self._ping_now()  # wakes a listener's thread, which would go on reading until its next tick
         until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
 
         def leave() -> None:

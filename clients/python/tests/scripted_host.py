@@ -1,11 +1,10 @@
 """A host whose answers a test decides, one call at a time."""
-import base64
 import json
-import pickle
 import queue
 import time
 
 from holdfast.protocol import framed
+from holdfast.values import Opener
 
 from .bad_host import KEY, BadHost
 
@@ -74,7 +73,7 @@ class Told:
         self.connection, self.frame, self.body = connection, frame, frame["body"]
         self.args = self.body.get("args", [])
         if isinstance(self.args, str):
-            self.args = pickle.loads(base64.b64decode(self.args))
+            self.args = Opener(lambda reference: reference, instances=True).pickled(self.args)
         self.op = self.body.get("op", frame["address"].rpartition(".")[2])
 
     def answer(self, result=None, **more):

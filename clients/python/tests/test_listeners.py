@@ -8,11 +8,13 @@ import queue
 import threading
 import types
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable
 
 import holdfast
 from holdfast import DictChange, aio
 
+from . import scripted_host
 from .host import HOST, KEY
 from .marks import run_by
 
@@ -206,6 +208,47 @@ class AsyncioTest(ThreadsTest):
         await asyncio.sleep(0)
         joining.cancel()
         self.assertFalse(await talk.leave(print))
+
+
+class ScriptedTest(unittest.TestCase):
+    """The races and older hosts that a real host cannot show."""
+
+    def setUp(self) -> None:
+        self.host, self.thread = scripted_host.ScriptedHost(), ThreadPoolExecutor(1)
+        self.addCleanup(self.thread.shutdown)
+        self.addCleanup(self.host.close)
+        self.client = holdfast.Manager(self.host.address, scripted_host.KEY)
+        self.addCleanup(self.client.shutdown)
+        self.heard: "queue.Queue[Any]" = queue.Queue()
+
+    def test_only_a_poll_that_was_sent_after_the_answer_of_a_call_forgets_its_listener(self) -> None:
+        nothing = {"stream": "s", "next": 0, "events": [], "held": []}
+        self.client.on_listener_notice(self.heard.put)
+        adding = self.thread.submit(self.client.Bell().add, lambda: self.heard.put(threading.current_thread()))
+        self.host.next("$listeners").answer({"add": [{"position": 0, "name": "listener", "methods": ["run"]}]})
+        self.host.next("$events").answer(nothing)
+        calls = {call.op: call for call in (self.host.next(), self.host.next())}
+        calls["add"].answer()
+        adding.result(LATEST_S)
+        calls["$events"].answer(nothing)
+        self.host.next("$events").answer({**nothing, "events": [[9, "run", []], [1, "run()", []]]})
+        poller = self.heard.get(timeout=LATEST_S)
+        poller.join(LATEST_S)
+        self.assertEqual((False, True), (poller.is_alive(), self.heard.empty()))
+
+    def test_a_dict_names_the_host_that_it_needs_and_reports_a_gap_for_what_is_too_large(self) -> None:
+        stock = self.client.dict()
+        refused = self.thread.submit(stock.listen, self.heard.put)
+        self.host.next("facts").fail("BadArguments")
+        self.assertIn("0.9 or later", str(refused.exception(LATEST_S)))
+        self.thread.submit(stock.listen, self.heard.put)
+        gap = {"facts": [], "next": 5, "gap": {"number": 4, "state": None}, "incarnation": 7}
+        self.host.next("facts").answer(gap)
+        self.host.next("facts").fail("Unavailable")
+        self.host.next("facts").fail("TooLarge")
+        again = self.host.next("facts")
+        again.answer(gap)
+        self.assertEqual((0, DictChange("gap")), (again.args[0], self.heard.get(timeout=LATEST_S)))
 
 
 @unittest.skipUnless(CUTTABLE and hasattr(os, "fork"), "it needs the Java classes, and fork")
