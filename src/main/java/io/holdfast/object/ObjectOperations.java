@@ -21,9 +21,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {
-  /** The operations as declared here. */
+  /** The operations as the host serves them. */
   @ApiStatus.Internal
-  TypeModel MODEL = TypeModel.of(ObjectOperations.class);
+  TypeModel MODEL = TypeModel.of(ServedOperations.class);
 
   @Operation(value = "Returns the object's name, type, incarnation and options, the number of its facts, and what its "
       + "type adds. 'waiting' is the number of waiting callers, without those whose clients have lost their "
