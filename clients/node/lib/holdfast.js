@@ -13,7 +13,7 @@ const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
 const { together } = require('./together.js');
 const { Unmade } = require('./unmade.js');
-const { Reference, callable } = require('./values.js');
+const { Reference } = require('./values.js');
 
 const DEFAULT_PORT = 7870;
 const DEFAULT_LEASE_MS = 10_000;
@@ -90,11 +90,7 @@ class Holdfast {
 
   constructor(session) {
     this.#session = session;
-    session.revive = (reference, ofClass) => {
-      if (reference.name.includes('*')) return this.at(reference); // a child
-      const proxy = () => (reference.incarnation === 0 ? this.#actor(reference) : this.at(reference));
-      return ofClass ? callable(reference, proxy) : reference;
-    };
+    session.revive = (reference) => (reference.name.includes('*') ? this.at(reference) : reference); // a child
     this.host = this.at(new Reference('', 'host', 0));
     this.#states = new States(this.host, session);
   }

@@ -66,7 +66,7 @@ class Session {
   listeners = new Listeners(this);
   outbox = new Outbox(this);
 
-  /** What the program gets for a reference in a result. A second argument says whether a user's class has sent it. */
+  /** What the program gets for a reference in a result. */
   revive = (reference) => reference;
 
   /** @param {{host: string, port: number}[]} places @param {object} options those of connect(), complete */
@@ -277,7 +277,7 @@ class Session {
     try {
       if (answer.type === 'err') this.#refused(call, errorOf(answer, this.#link?.server));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
-      else this.#give(call, decode(answer.body.result ?? null, (at) => this.revive(at, call.ofClass)), confirm);
+      else this.#give(call, decode(answer.body.result ?? null, this.revive), confirm);
     } catch (unreadable) {
       const error = new errors.Unknown(
         `${call.op} was answered, but the answer cannot be read: ${unreadable.message}`);

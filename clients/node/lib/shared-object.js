@@ -226,7 +226,6 @@ class Caller {
           op: operation.name, args: outgoing.text, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
           guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases, overload: operation.overload,
-          ofClass: !operation.parameters,
         };
         if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
         try {

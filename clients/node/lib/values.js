@@ -43,36 +43,6 @@ class Reference {
   }
 }
 
-/** For each reference that can be called, a function that returns its proxy. */
-const proxies = new WeakMap();
-
-/** Promises, JSON and test frameworks look for these in any object. */
-const PROBED = new Set(['then', 'toJSON', 'asymmetricMatch', 'inspect']);
-
-// The trap is behind the class, so that a reference that can be called is compared, cloned and printed like any other.
-Object.setPrototypeOf(Reference.prototype, new Proxy({}, {
-  get(base, name, reference) {
-    if (typeof name !== 'string' || name in base || PROBED.has(name) || !proxies.has(reference)) {
-      return Reflect.get(base, name, reference);
-    }
-    const proxy = proxies.get(reference)();
-    return proxy[name]?.bind(proxy);
-  },
-}));
-
-/**
- * Gives a reference the methods of its object.
- *
- * @param {Reference} reference
- * @param {() => object} makeProxy
- * @returns {Reference}
- */
-function callable(reference, makeProxy) {
-  let proxy; // only one, because each proxy of a lock is a holder of its own
-  proxies.set(reference, () => (proxy ??= makeProxy()));
-  return reference;
-}
-
 const READERS = {
   $bytes: (text) => Buffer.from(text, 'base64'),
   $tuple: (items, revive) => Tuple.from(decode(items, revive)),
@@ -289,4 +259,4 @@ function object(value, depth) {
   return `{${entries.join()}}`;
 }
 
-module.exports = { Float, FrozenSet, Opaque, Reference, Tuple, callable, decode, encode, encodeTentatively, hasCode };
+module.exports = { Float, FrozenSet, Opaque, Reference, Tuple, decode, encode, encodeTentatively, hasCode };

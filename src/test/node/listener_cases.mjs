@@ -61,7 +61,7 @@ withFoyer('the next dict of the name begins with a gap', async ({ client, hear, 
   assert.deepEqual(await next(), { kind: 'gap' });
 });
 
-withFoyer('an unused proxy is an argument, and comes back as a reference with methods', async ({ client, foyer }) => {
+withFoyer('an unused proxy is an argument, and comes back as a reference', async ({ client, foyer }) => {
   const [list, counter] = [client.list(), client.counter()];
   const item = { counter, n: 1 };
   const appended = [list.append(item), list.batch((one) => one.append(client.event())), list.append('last')];
@@ -74,7 +74,8 @@ withFoyer('an unused proxy is an argument, and comes back as a reference with me
   assert.ok(echoed instanceof Reference && sameObject(echoed, counter));
   assert.deepEqual(echoed, first.counter);
   assert.deepEqual(structuredClone(echoed), JSON.parse(JSON.stringify(echoed)));
-  assert.equal(await echoed.add(2), 2);
+  assert.equal(echoed.error, undefined);
+  assert.equal(await client.at(echoed).add(2), 2);
   assert.equal(await client.at(counter).compareAndSet(2, 3), true);
 });
 
