@@ -29,7 +29,7 @@ async function listen(dict, listener) {
   const { name } = await dict.reference();
   const events = dict.with({ signal: stop.signal, timeout: undefined })[WATCH](0, true);
   await events.next().catch((error) => { // every watch begins with a gap
-    throw error instanceof errors.BadArguments ? new errors.BadArguments('listen needs a dict on a host of version 0.9 '
+    throw error instanceof errors.BadArguments ? new errors.BadArguments('listen needs a dict on a host of version 0.8 '
       + `or later; upgrade the host, or use watch. The host said: ${error.message}`) : error;
   });
   signal?.throwIfAborted();

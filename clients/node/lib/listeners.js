@@ -131,7 +131,7 @@ class Inbox {
   async #poll() {
     this.#polls++;
     const answer = await this.#session.call({
-      name: this.#root, op: '$events', args: encode([this.stream, this.#next]), timeout: POLL_MS, ofClass: true,
+      name: this.#root, op: '$events', args: encode([this.stream, this.#next]), timeout: POLL_MS,
     });
     ({ stream: this.stream, next: this.#next } = answer);
     return answer;
@@ -154,7 +154,7 @@ class Inbox {
   }
 
   async #handle({ stream, events, held }) {
-    for (const [id, method, args] of events) {
+    for (const [[id], method, args] of events) {
       const known = this.#byId.get(id);
       if (!known || this.#session.isClosing) continue;
       await (method === null ? this.#tell(known, 'missed', 'the host could not deliver all of its events')

@@ -47,7 +47,7 @@ test('an object without listeners gets instances as they were at the call, and i
     call.answer();
   }
   await Promise.all(calls);
-  await assert.rejects(bell.add(() => {}), /Java object .* 0\.9 or later/);
+  await assert.rejects(bell.add(() => {}), /Java object .* 0\.8 or later/);
 });
 
 test('a call is not sent after its deadline, its signal, or a failed first poll', async (t) => {
@@ -73,7 +73,7 @@ test('only a poll that was sent after the answer of a call forgets its listener'
   add.answer();
   await added;
   early.answer(page(0, [], []));
-  (await next('$events')).answer(page(2, [[9, 'call', ['unknown']], [1, 'call(String)', ['a']]], []));
+  (await next('$events')).answer(page(2, [[[9], 'call', ['unknown']], [[1], 'call(String)', ['a']]], []));
   for (const op of ['ring', 'last']) await Promise.all([bell[op](), next(op).then((call) => call.answer())]);
   assert.deepEqual(heard, ['a']);
 });
@@ -81,7 +81,7 @@ test('only a poll that was sent after the answer of a call forgets its listener'
 test("a dict's listener names the host that it needs, and gets a gap for what is too large", async (t) => {
   const { client, next } = await begin(t);
   const dict = client.at(new Reference('stock', 'dict', 7));
-  const refused = assert.rejects(dict.listen(() => {}), /0\.9 or later/);
+  const refused = assert.rejects(dict.listen(() => {}), /0\.8 or later/);
   (await next('facts')).fail('BadArguments');
   await refused;
   const heard = new Promise((resolve) => {

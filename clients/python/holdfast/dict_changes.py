@@ -93,7 +93,7 @@ class DictListening(Generic[F]):
         try:
             page = await self._listeners.result(self._watch.ask())
         except BadArguments as error:
-            raise BadArguments("listen needs a dict on a host of version 0.9 or later; upgrade the host, or use watch. "
+            raise BadArguments("listen needs a dict on a host of version 0.8 or later; upgrade the host, or use watch. "
                                "The host said: %s" % error) from None
         return (change for event in list(self._watch.changes(page)) for change in _changes(event))
 

@@ -200,7 +200,7 @@ class _Inbox:
 
     async def _handle(self, answer: Dict[str, Any]) -> None:
         self._stream, self._next = answer["stream"], answer["next"]
-        for number, method, args in answer["events"]:
+        for (number,), method, args in answer["events"]:
             known = self._by_number.get(number)
             if known is not None and method is None:
                 await self._tell([known], "missed", "the host could not deliver all of its events")
@@ -308,7 +308,7 @@ class Listeners:
                 self._classes.pop(_class_of(outgoing.proxy._at), None)  # its host or class may be upgraded
             if len(error.args) == 1:  # programs catch pickle's own classes
                 error.args = ("%s. If you meant a listener: %s() must be a method of a Java object on a host of "
-                              "version 0.9 or later, and the listener must be callable or have a method of the "
+                              "version 0.8 or later, and the listener must be callable or have a method of the "
                               "parameter's interface" % (error, outgoing.op),)
             raise
 

@@ -135,7 +135,7 @@ class ThreadsTest(unittest.IsolatedAsyncioTestCase):
         await self.connect(instances=True)
         self.assertIsInstance(await done(self.foyer.echo(Point())), Point)
         self.assertIs(done, await done(self.foyer.echo(done)))
-        with self.assertRaisesRegex(TypeError, "cannot pickle.*Java object.*0.9 or later"):
+        with self.assertRaisesRegex(TypeError, "cannot pickle.*Java object.*0.8 or later"):
             await done(self.foyer.echo(self.heard.put))
 
     async def test_a_listener_survives_a_reconnect(self) -> None:
@@ -231,7 +231,7 @@ class ScriptedTest(unittest.TestCase):
         calls["add"].answer()
         adding.result(LATEST_S)
         calls["$events"].answer(nothing)
-        self.host.next("$events").answer({**nothing, "events": [[9, "run", []], [1, "run()", []]]})
+        self.host.next("$events").answer({**nothing, "events": [[[9], "run", []], [[1], "run()", []]]})
         poller = self.heard.get(timeout=LATEST_S)
         poller.join(LATEST_S)
         self.assertEqual((False, True), (poller.is_alive(), self.heard.empty()))
@@ -240,7 +240,7 @@ class ScriptedTest(unittest.TestCase):
         stock = self.client.dict()
         refused = self.thread.submit(stock.listen, self.heard.put)
         self.host.next("facts").fail("BadArguments")
-        self.assertIn("0.9 or later", str(refused.exception(LATEST_S)))
+        self.assertIn("0.8 or later", str(refused.exception(LATEST_S)))
         self.thread.submit(stock.listen, self.heard.put)
         gap = {"facts": [], "next": 5, "gap": {"number": 4, "state": None}, "incarnation": 7}
         self.host.next("facts").answer(gap)

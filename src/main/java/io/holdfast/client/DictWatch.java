@@ -95,7 +95,7 @@ final class DictWatch implements DictListening {
 
   private void fail(Throwable failure) {
     Throwable why = failure instanceof BadArguments
-        ? new BadArguments("listen needs a dict on a host of version 0.9 or later; upgrade the host, or use watch. "
+        ? new BadArguments("listen needs a dict on a host of version 0.8 or later; upgrade the host, or use watch. "
             + "The host said: " + failure.getMessage()) : failure;
     if (!begun.tryFail(why)) {
       log.warn("a listener of the dict '{}' has ended: {}", dict.containerName(), why.getMessage());

@@ -86,7 +86,7 @@ final class ListenerFeed {
         return;
       }
       polls++;
-      position = Arguments.positional(stream == null ? Value.of("") : stream, next);
+      position = Arguments.positional(stream == null ? Value.of("") : stream, next, Value.of(true));
     }
     feeds.calls.poll(object, ReferenceNames.EVENTS, position, POLL_MS).compose(answer -> answered((DictValue) answer))
         .onSuccess(handled -> poll()).onFailure(this::failed);
@@ -167,7 +167,7 @@ final class ListenerFeed {
       byId.values().forEach(each -> runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, why.getMessage()));
     }
     if (!opened.tryFail(!(why instanceof NoSuchOperation) ? why : new NoSuchOperation("'" + object + "' takes no "
-        + "listeners. Only a plain Java class in a host of version 0.9 or later does; upgrade the host, or share the "
+        + "listeners. Only a plain Java class in a host of version 0.8 or later does; upgrade the host, or share the "
         + "object with SharedVerticle"))) {
       runs.values().forEach(EventRun::start);
     }

@@ -78,14 +78,14 @@ class ChatExampleIT {
       CommandRun cleo = join("cleo", "node", EXAMPLE.resolve("chat.mjs").toString(), bridge);
       CommandRun dan = join("dan", python, "-c", STANDARD_LIBRARY, host.at("python"));
       for (CommandRun each : List.of(ann, bob, cleo)) {
-        each.type("hello\n");
+        each.type("hello");
         String line = List.of("ann", "bob", "cleo").get(clients.indexOf(each)) + ": hello";
         clients.forEach(listener -> listener.awaitLine(line));
       }
 
       bob.kill();
       assertThat(cleo.signal("STOP")).isTrue();
-      ann.type(IntStream.range(0, 300).mapToObj(i -> i + ".\n").collect(Collectors.joining()));
+      ann.type(IntStream.range(0, 300).mapToObj(i -> i + ".").collect(Collectors.joining("\n")));
       dan.awaitLine("ann: 299.");
       cleo.signal("CONT");
       cleo.awaitLine("ann: 299.");

@@ -186,6 +186,25 @@ class HostedObjectsTest extends HostPerTest {
     assertThat(await(size)).isEqualTo(Value.of(7));
   }
 
+  public interface TeamView {
+    Future<Integer> size();
+  }
+
+  public interface LeaderView {
+    Future<TeamView> raiseSalary();
+  }
+
+  @Test
+  void aViewReturnsAProxyOfThatObject() throws Exception {
+    TestWorker worker = withBob();
+    Future<Integer> size = objects.existing(LeaderView.class, "bob").raiseSalary().compose(TeamView::size);
+    worker.answerWithObject(worker.takeCall().id(), new HostedObject("2", "Team", List.of("size")));
+    CallMethod<Object> call = worker.takeCall();
+    assertThat(call.object()).isEqualTo("2");
+    worker.answer(call.id(), 7);
+    assertThat(await(size)).isEqualTo(7);
+  }
+
   // ---------------------------------------------------------------- making
 
   @Test

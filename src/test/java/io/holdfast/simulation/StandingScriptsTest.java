@@ -9,13 +9,20 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.reference.PassedRights;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -103,6 +110,25 @@ class StandingScriptsTest {
 
   private static Future<Value> raising(SimulatedCluster cluster) {
     return cluster.withoutVote().call(Caller.anonymous(), BOB, "raise", Value.of(1));
+  }
+
+  @Test
+  void theRightsOfACallerReachTheLeaderWithItsReferences() {
+    script(1, cluster -> {
+      deployOnVoters(cluster, at -> SharedVerticle.singleton("desk", ReferencesWorkload.Desk.class,
+          ReferencesWorkload.Desk::new));
+      Function<PassedRights, String> open = rights -> cluster.world.await("a ticket", cluster.withoutVote()
+          .ask(host -> {
+            PromisedCall call = new PromisedCall(CallTarget.of("desk"), "open",
+                Arguments.positional(Value.of(""), new RefValue("room", "room", 1)), Caller.anonymous());
+            call.passesWith(rights);
+            host.router().call(call);
+            return call.answer().map("opened").otherwise(Throwable::getMessage);
+          }));
+      assertThat(open.apply(PassedRights.of(Map.of("room", Set.of("say"))))).isEqualTo("opened");
+      assertThat(open.apply(PassedRights.of(Map.of("room", Set.of("size"))))).contains("may not pass 'room'");
+      assertThat(open.apply(PassedRights.UNCHECKED)).contains("upgrade all hosts");
+    });
   }
 
   private static Object raise(SimulatedCluster cluster) {

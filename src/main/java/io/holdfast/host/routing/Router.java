@@ -240,7 +240,7 @@ public final class Router implements Routes {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
     } else if (ReferenceNames.childIn(call.target().name()) != null) {
       call.fail(new Unavailable(call + " did not run: it has come through a host that cannot call children; upgrade "
-          + "all hosts to version 0.9 or later"));
+          + "all hosts to version 0.8 or later"));
     } else if (call.caller().repeatable() && changesNames(call) && directory.decides() && partitionOf(call) == 0) {
       callOnce(call, hostAlone);
     } else {

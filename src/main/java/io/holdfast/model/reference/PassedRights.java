@@ -29,7 +29,7 @@ public record PassedRights(Map<String, Set<String>> operations, String advice) {
   public static final PassedRights ALL = new PassedRights(null, "");
   /** Of a call that an earlier version has forwarded. */
   public static final PassedRights UNCHECKED = new PassedRights(Map.of(), "The call has come through a host that does "
-      + "not check references; upgrade all hosts to version 0.9 or later");
+      + "not check references; upgrade all hosts to version 0.8 or later");
   public static final PassedRights NONE = of(Map.of());
   /** The operation that stands for all. */
   public static final String EVERY = "*";

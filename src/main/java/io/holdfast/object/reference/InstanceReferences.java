@@ -130,7 +130,8 @@ public final class InstanceReferences {
       throw new BadArguments(ReferenceNames.EVENTS + " takes the stream and the next number from its last answer; "
           + "begin with \"\" and 0");
     }
-    listeners.mailboxOf(call).poll(call, stream, next.value());
+    listeners.mailboxOf(call).poll(call, stream, next.value(),
+        given.size() > 2 && Value.of(true).equals(given.value(2)));
   }
 
   private boolean describes(Children.Child child, Call call) {

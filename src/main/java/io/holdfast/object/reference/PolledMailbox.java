@@ -27,6 +27,7 @@ final class PolledMailbox extends Mailbox {
   private long sentNext; // what confirms the last answer
   private int mostEvents = MOST_EVENTS;
   private long listDueMs;
+  private boolean makesCopies;
   private Clock.Timer timer; // null unless one runs
 
   PolledMailbox(ListenerTable listeners, String client) {
@@ -34,7 +35,8 @@ final class PolledMailbox extends Mailbox {
   }
 
   /** On the object's context. */
-  void poll(Call call, Value itsStream, long itsNext) {
+  void poll(Call call, Value itsStream, long itsNext, boolean copies) {
+    makesCopies = copies;
     if (poll != null) { // of a connection that has broken
       take().fail(new Cancelled("a later poll of this session has replaced this one"));
     }
@@ -97,13 +99,13 @@ final class PolledMailbox extends Mailbox {
     }
   }
 
-  /** An event that several listeners get in a row is written once. */
-  private static Value written(List<PendingEvent> batch) {
+  /** An event that several listeners get in a row is written once, if the client makes a copy for each. */
+  private Value written(List<PendingEvent> batch) {
     List<Value> events = new ArrayList<>();
     for (int i = 0; i < batch.size();) {
       PendingEvent first = batch.get(i);
       List<Value> ids = new ArrayList<>();
-      while (i < batch.size() && batch.get(i).repeats(first)) {
+      while (i < batch.size() && (ids.isEmpty() || makesCopies && batch.get(i).repeats(first))) {
         ids.add(batch.get(i++).listener().id);
       }
       events.add(Value.list(new ListValue(ids), first.method(), first.arguments()));

@@ -181,6 +181,20 @@ class ListenersTest extends WithHost {
   }
 
   @Test
+  void manySlowListenersTogetherHaveALimit() {
+    Promise<Void> awake = Promise.promise();
+    List<SharedObjects> slow = Stream.generate(() -> await(SharedObjects.connect(vertx()))).limit(6).toList();
+    for (SharedObjects each : slow) {
+      each.onListenerNotice(notice -> heard.add(notice.kind()));
+      await(each.existing(Feed.class, name).addSlow(text -> awake.future()));
+    }
+    await(feed.flood(13, 1 << 20)); // fits into each mailbox, but not into all
+    awake.complete();
+    slow.forEach(each -> heard.expect(MISSED));
+    slow.forEach(SharedObjects::close);
+  }
+
+  @Test
   void eventsFitThroughSmallFrames() {
     Bridge narrow = await(Bridge.start(host(), new BridgeOptions(KEY).setAddress("127.0.0.1", 0)
         .setFrameBytes(1 << 16)));
@@ -389,7 +403,7 @@ class ListenersTest extends WithHost {
   @Test
   void wrongListenersAndObjectsAreRefusedWithTheirRemedy() {
     assertThat(failureOf(client.call(name, "add_listener", "text"))).isInstanceOf(BadArguments.class)
-        .hasMessageContaining("version 0.9 or later");
+        .hasMessageContaining("version 0.8 or later");
     assertThat(failureOf(client.call(name, "add_listener", new RefValue("another.1", "$function", 0))))
         .isInstanceOf(BadArguments.class);
     assertThat(failureOf(client.call(name, "$events", 7))).isInstanceOf(BadArguments.class);
