@@ -11,6 +11,7 @@ import time
 from concurrent.futures import Future
 from typing import Any, Callable, Dict, List, Optional, Sequence
 
+from . import workers
 from .backoff import backoff_pause
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unavailable, WrongType
 from .locks import WORKERS
@@ -21,6 +22,7 @@ from .proxy import HOST_PREFIX, found
 from .sync import Connection
 from .unreadable import Unreadable, error_text, with_stand_ins
 from .values import Opener, encoded
+from .workers.turns import Blockers
 
 LEASE_S = 5.0  # for so long, the name stays taken after its process was killed
 GRACE_S = 30.0  # how long close() waits for the method that runs
@@ -81,7 +83,7 @@ class Share:
         self._instance, self._methods, self._type = instance, methods_of(instance, exposed), type(instance).__name__
         self._pid, self._closing, self._running = os.getpid(), threading.Event(), threading.Lock()
         self._worker, self._incarnation = "", 0
-        self._line = self._new_line()
+        self._line, self._blockers = self._new_line(), Blockers()
         self._begun: "Future[None]" = Future()
         self._begun.set_running_or_notify_cancel()
         self._thread = threading.Thread(target=self._keep_shared, name="holdfast-share", daemon=True)
@@ -207,9 +209,9 @@ class Share:
             if isinstance(task["args"], Unreadable):
                 raise task["args"].error
             method = getattr(self._instance, task["method"])
-            return {"result": self._run(functools.partial(method, *task["args"], **task["named"]))}
+            with self._blockers.watching((type(self._instance), task["method"])):
+                return {"result": self._run(functools.partial(method, *task["args"], **task["named"]))}
         except BaseException as error:  # also sys.exit(), which would end only this thread
-            from . import workers
             described = workers.raised(error)  # type: ignore[no-untyped-call]
             is_of_inner_call = isinstance(error, HoldfastError)  # as itself, it would say that this call has not run
             if described.pop("pickle", None) and self._line.settings.user is None and not is_of_inner_call:

@@ -900,6 +900,7 @@ class Link:
 _MODULES["holdfast_worker.objects"] = 900, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
+import contextlib
 import io
 import pickle
 import threading
@@ -912,6 +913,7 @@ from .links import WORKERS
 from .pickles import Lacks, dumps, imported, passed_on
 from .pools import Pool
 from .threads import PER_CALLER, CallerThreads
+from .turns import Blockers, Turns
 
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
@@ -925,6 +927,15 @@ class Server(managers.Server):
         self.registry, self.authkey, self.address = registry, process.AuthenticationString(authkey), None
         self.id_to_obj, self.id_to_refcount, self.id_to_local_proxy_obj = {"0": (None, ())}, {}, {}
         self.mutex, self.stop_event = threading.Lock(), threading.Event()
+
+    def create(self, connection: object, typeid: str, /, *args: object, **named: object) -> tuple:
+        ident, exposed = super().create(connection, typeid, *args, **named)
+        if getattr(self.registry[typeid][1], "and_public", False):
+            made, allowed, _ = self.id_to_obj[ident]
+            with contextlib.suppress(Exception):  # of a property
+                exposed = tuple(dict.fromkeys((*exposed, *managers.public_methods(made))))
+            allowed.update(exposed)
+        return ident, exposed
 
 
 def own_id(ident):
@@ -986,6 +997,8 @@ class Objects(Worker):
         self.server = Server(registry, host.authkey)
         self.idle, self.threads = 0, {}
         self.callers, self.collector = CallerThreads(), Collector()
+        self.blockers = Blockers()
+        self.turns = Turns(self.blockers)
 
     def offer(self):
         plain = {"doc": "", "methods": {}}
@@ -996,7 +1009,7 @@ class Objects(Worker):
         before, self.server = self.server, Server(self.registry, self.host.authkey)
         before.id_to_obj.clear()  # a method that still runs keeps that server
         self.callers.close()
-        self.callers = CallerThreads()
+        self.callers, self.turns = CallerThreads(), Turns(self.blockers)
         self.collector.collect_soon()
 
     def begin(self):
@@ -1007,7 +1020,9 @@ class Objects(Worker):
         threading.Thread(target=self.serve, args=(self.id,), daemon=True).start()
 
     def hear(self, news):
-        if news["type"] == "forget_object":
+        if news["type"] == "cancel_task":
+            self.turns.give_up(news["id"])
+        elif news["type"] == "forget_object":
             thread, ident = news["object"].rpartition("/")[0], own_id(news["object"])
             try:
                 self.server.decref(None, ident)
@@ -1110,13 +1125,22 @@ class Objects(Worker):
             self.collector.collect_soon()
 
     def call(self, taker, task):
-        caller = task["object"].partition(PER_CALLER)[2]
-        if caller:
-            self.callers.run(caller, lambda: self.call_here(taker, task))
-        else:
-            self.call_here(taker, task)
+        key, _, caller = task["object"].partition(PER_CALLER)[2].partition(".")
+        method = type(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0]), task["method"]
+        with self.blockers.watching(method) if taker.thread or key and not caller else contextlib.nullcontext():
+            if key:
+                self.callers.run(caller or key, lambda: self.call_in_turn(taker, task, key, method))
+            else:
+                self.call_here(taker, task)
         if own_id(task["object"]) not in self.server.id_to_obj:  # it was forgotten while the method ran
             self.collector.collect_soon()
+
+    def call_in_turn(self, taker: object, task: dict, key: str, method: tuple) -> None:
+        with self.turns.taken(key, task["id"], method) as is_wanted:
+            if is_wanted:
+                self.call_here(taker, task)
+            else:
+                taker.answer(task, error=refused("the call did not run, because its caller has given up"))
 
     def call_here(self, taker, task):
         line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))
@@ -1127,7 +1151,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1130, r'''
+_MODULES["holdfast_worker.offers"] = 1154, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1211,7 +1235,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1214, r'''
+_MODULES["holdfast_worker.option_files"] = 1238, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1278,7 +1302,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1281, r'''
+_MODULES["holdfast_worker.pickles"] = 1305, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1447,7 +1471,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1450, r'''
+_MODULES["holdfast_worker.pools"] = 1474, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1579,7 +1603,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1582, r'''
+_MODULES["holdfast_worker.proxies"] = 1606, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1666,7 +1690,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1669, r'''
+_MODULES["holdfast_worker.readiness"] = 1693, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -1726,7 +1750,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1729, r'''
+_MODULES["holdfast_worker.stops"] = 1753, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1765,7 +1789,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1768, r'''
+_MODULES["holdfast_worker.supervisor"] = 1792, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -1891,7 +1915,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1894, r'''
+_MODULES["holdfast_worker.tasks"] = 1918, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2068,13 +2092,13 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2071, r'''
+_MODULES["holdfast_worker.threads"] = 2095, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
 import threading
 
-PER_CALLER = "@caller:"  # ends the id of an object. The host then adds who calls, if it knows
+PER_CALLER = "@caller:"  # ends the id of an object. A stand-in adds its own key, and ".CALLER" if calls may overlap
 MOST_IDLE_CALLERS = 256  # nobody says when a caller has ended, so the thread that was idle for longest ends
 
 
@@ -2119,7 +2143,157 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2122, r'''
+_MODULES["holdfast_worker.turns"] = 2146, r'''
+"""Runs the methods of an object one at a time, except those that wait for another caller.
+
+Classes without locks rely on the first rule, and classes that were written for CPython's server on the second. Python
+has no hook for a thread that waits, so the next call in line looks at the stack of the one that runs."""
+import contextlib
+import linecache
+import logging
+import re
+import sys
+import threading
+import time
+from typing import Any, Dict, Iterator, List, Optional, Set, Tuple
+
+LOOK_EVERY_S = 0.002
+GIVE_WAY_S = 1.0  # a shorter wait is probably for the method's own threads
+WARN_AFTER_S = 10.0
+_PRIMITIVES = {"threading", "_thread", "queue", "_queue", "multiprocessing.queues", "multiprocessing.synchronize"}
+_BENEATH = {"multiprocessing.connection", "selectors"}
+_FOR_OWN_WORK = {"concurrent.futures._base", "multiprocessing.pool"}
+_NATIVE_WAIT = re.compile(r"\.acquire\(|\.get\((\)|timeout|block)|^\s*with [\w.]+:")  # Lock, SimpleQueue: no frame
+Method = Tuple[type, str]
+
+
+def wait_of(frame: Any) -> object:
+    """None unless this stack waits in a primitive or for a proxy. The value stays equal while the wait lasts."""
+    waits = bool(frame and _NATIVE_WAIT.search(linecache.getline(frame.f_code.co_filename, frame.f_lineno or 0)))
+    while frame is not None:
+        module = frame.f_globals.get("__name__")
+        if module == "multiprocessing.managers":
+            return frame if frame.f_code.co_name == "_callmethod" else None
+        if module in _FOR_OWN_WORK or frame.f_code is threading.Thread.join.__code__:
+            return None
+        if module not in _PRIMITIVES and module not in _BENEATH:
+            return (frame, frame.f_lasti) if waits else None
+        waits, frame = waits or module in _PRIMITIVES, frame.f_back
+    return None
+
+
+def is_thread_safe(method: Method) -> bool:
+    owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
+    return owner.__module__ in _PRIMITIVES or owner.__module__ in _FOR_OWN_WORK
+
+
+class Blockers:
+    """Warns once of each method that keeps other calls out for long. Has a thread only while methods run."""
+
+    def __init__(self) -> None:
+        self._lock, self._looks = threading.Lock(), False
+        self._running: Dict[object, Tuple[Method, float]] = {}
+        self._told: Set[Method] = set()
+
+    @contextlib.contextmanager
+    def watching(self, method: Method) -> Iterator[None]:
+        call = object()
+        with self._lock:
+            if not self._looks:
+                threading.Thread(target=self._look, name="holdfast-blockers", daemon=True).start()
+            self._looks, self._running[call] = True, (method, time.monotonic() + WARN_AFTER_S)
+        try:
+            yield
+        finally:
+            with self._lock:
+                del self._running[call]
+
+    def _look(self) -> None:
+        looks = True
+        while looks:
+            time.sleep(WARN_AFTER_S / 20)
+            with self._lock:
+                late = {method for method, due in self._running.values() if due < time.monotonic()} - self._told
+                self._told |= late
+                looks = self._looks = bool(self._running)
+            for kind, name in late:
+                logging.getLogger("holdfast").warning(
+                    "%s.%s() has run for %g s, and other calls of its object wait until it returns. If it waits for "
+                    "one of them, let its caller wait at a shared Queue or Event instead",
+                    kind.__name__, name, WARN_AFTER_S)
+
+
+class _Turn:
+    def __init__(self, call: object, method: Method) -> None:
+        self.call, self.method, self.thread = call, method, threading.get_ident()
+        self.runs = False
+        self.moved = threading.Event()  # to one of the first two places of its line, or out of it
+
+
+class Turns:
+    def __init__(self, blockers: Blockers) -> None:
+        self._lock, self._blockers = threading.Lock(), blockers
+        self._lines: Dict[str, List[_Turn]] = {}  # by object; the first call of each runs
+        self._waiting: Set[Method] = set()  # these have given way before, and now do so at once
+
+    @contextlib.contextmanager
+    def taken(self, key: str, call: object, method: Method) -> Iterator[bool]:
+        """Waits for the turn. Gives False if the caller has given up meanwhile."""
+        if is_thread_safe(method):
+            yield True
+            return
+        turn = _Turn(call, method)
+        with self._lock:
+            self._lines.setdefault(key, []).append(turn)
+        try:
+            turn.runs = self._reached(key, turn)
+            yield turn.runs
+        finally:
+            self._leave(key, turn)
+
+    def give_up(self, call: object) -> None:
+        with self._lock:
+            found = [(key, turn) for key, line in self._lines.items() for turn in line if turn.call == call]
+        for key, turn in found:
+            self._leave(key, turn)
+
+    def _reached(self, key: str, turn: _Turn) -> bool:
+        while True:
+            with self._lock:
+                line = self._lines.get(key, [])
+                if turn not in line or turn is line[0]:
+                    return turn in line
+                running: Optional[_Turn] = line[0] if turn is line[1] else None
+                turn.moved.clear()
+            if running is None:
+                turn.moved.wait()
+            else:
+                with self._blockers.watching(running.method):
+                    self._wait_behind(key, running, turn)
+
+    def _wait_behind(self, key: str, running: _Turn, turn: _Turn) -> None:
+        before, since = None, 0.0
+        while not turn.moved.wait(LOOK_EVERY_S):
+            wait = wait_of(sys._current_frames().get(running.thread)) if running.runs else None
+            if wait is None or wait != before:
+                before, since = wait, time.monotonic()
+            elif running.method in self._waiting or time.monotonic() - since >= GIVE_WAY_S:
+                self._waiting.add(running.method)
+                self._leave(key, running)
+
+    def _leave(self, key: str, turn: _Turn) -> None:
+        with self._lock:
+            line = self._lines.get(key, [])
+            if turn in line:
+                place = line.index(turn)
+                del line[place]
+                for each in (turn, *line[place:2]):
+                    each.moved.set()
+                if not line:
+                    del self._lines[key]
+'''
+
+_MODULES["holdfast_worker.backoff"] = 2296, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

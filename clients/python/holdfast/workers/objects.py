@@ -1,5 +1,6 @@
 """The worker that has objects."""
 # mypy: ignore-errors
+import contextlib
 import io
 import pickle
 import threading
@@ -12,6 +13,7 @@ from .links import WORKERS
 from .pickles import Lacks, dumps, imported, passed_on
 from .pools import Pool
 from .threads import PER_CALLER, CallerThreads
+from .turns import Blockers, Turns
 
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 MOST_THREADS = 256  # that have objects of their own; when there are more objects, some share a thread
@@ -25,6 +27,15 @@ class Server(managers.Server):
         self.registry, self.authkey, self.address = registry, process.AuthenticationString(authkey), None
         self.id_to_obj, self.id_to_refcount, self.id_to_local_proxy_obj = {"0": (None, ())}, {}, {}
         self.mutex, self.stop_event = threading.Lock(), threading.Event()
+
+    def create(self, connection: object, typeid: str, /, *args: object, **named: object) -> tuple:
+        ident, exposed = super().create(connection, typeid, *args, **named)
+        if getattr(self.registry[typeid][1], "and_public", False):
+            made, allowed, _ = self.id_to_obj[ident]
+            with contextlib.suppress(Exception):  # of a property
+                exposed = tuple(dict.fromkeys((*exposed, *managers.public_methods(made))))
+            allowed.update(exposed)
+        return ident, exposed
 
 
 def own_id(ident):
@@ -86,6 +97,8 @@ class Objects(Worker):
         self.server = Server(registry, host.authkey)
         self.idle, self.threads = 0, {}
         self.callers, self.collector = CallerThreads(), Collector()
+        self.blockers = Blockers()
+        self.turns = Turns(self.blockers)
 
     def offer(self):
         plain = {"doc": "", "methods": {}}
@@ -96,7 +109,7 @@ class Objects(Worker):
         before, self.server = self.server, Server(self.registry, self.host.authkey)
         before.id_to_obj.clear()  # a method that still runs keeps that server
         self.callers.close()
-        self.callers = CallerThreads()
+        self.callers, self.turns = CallerThreads(), Turns(self.blockers)
         self.collector.collect_soon()
 
     def begin(self):
@@ -107,7 +120,9 @@ class Objects(Worker):
         threading.Thread(target=self.serve, args=(self.id,), daemon=True).start()
 
     def hear(self, news):
-        if news["type"] == "forget_object":
+        if news["type"] == "cancel_task":
+            self.turns.give_up(news["id"])
+        elif news["type"] == "forget_object":
             thread, ident = news["object"].rpartition("/")[0], own_id(news["object"])
             try:
                 self.server.decref(None, ident)
@@ -210,13 +225,22 @@ class Objects(Worker):
             self.collector.collect_soon()
 
     def call(self, taker, task):
-        caller = task["object"].partition(PER_CALLER)[2]
-        if caller:
-            self.callers.run(caller, lambda: self.call_here(taker, task))
-        else:
-            self.call_here(taker, task)
+        key, _, caller = task["object"].partition(PER_CALLER)[2].partition(".")
+        method = type(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0]), task["method"]
+        with self.blockers.watching(method) if taker.thread or key and not caller else contextlib.nullcontext():
+            if key:
+                self.callers.run(caller or key, lambda: self.call_in_turn(taker, task, key, method))
+            else:
+                self.call_here(taker, task)
         if own_id(task["object"]) not in self.server.id_to_obj:  # it was forgotten while the method ran
             self.collector.collect_soon()
+
+    def call_in_turn(self, taker: object, task: dict, key: str, method: tuple) -> None:
+        with self.turns.taken(key, task["id"], method) as is_wanted:
+            if is_wanted:
+                self.call_here(taker, task)
+            else:
+                taker.answer(task, error=refused("the call did not run, because its caller has given up"))
 
     def call_here(self, taker, task):
         line = Line(taker, task, isinstance(self.server.id_to_obj.get(own_id(task["object"]), (None,))[0], Pool))

@@ -3,7 +3,7 @@
 import queue
 import threading
 
-PER_CALLER = "@caller:"  # ends the id of an object. The host then adds who calls, if it knows
+PER_CALLER = "@caller:"  # ends the id of an object. A stand-in adds its own key, and ".CALLER" if calls may overlap
 MOST_IDLE_CALLERS = 256  # nobody says when a caller has ended, so the thread that was idle for longest ends
 
 

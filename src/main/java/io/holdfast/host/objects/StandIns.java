@@ -330,10 +330,17 @@ public final class StandIns {
     return registered;
   }
 
-  /** Gives an object that a method has returned a stand-in without a name. @param answer of {@code invoke} */
-  Future<Value> share(Value answer, String parent, String method) {
+  /**
+   * Gives an object that a method has returned a stand-in without a name.
+   *
+   * @param answer of {@code invoke}
+   * @param hasProxyTypes whether the caller has Python's own proxy for a typeid such as {@code list}. Others use their
+   *     proxy of the built-in type
+   */
+  Future<Value> share(Value answer, String parent, String method, boolean hasProxyTypes) {
     HostedObject returned = ((MethodResult<?>) MODEL.operation("invoke").resultObject(answer)).object().orElseThrow();
-    WorkerObject object = object(returned, typeOf(returned.typeid()), UNKNOWN, DictValue.of());
+    String type = hasProxyTypes ? typeOf(returned.typeid()) : returned.typeid();
+    WorkerObject object = object(returned, type, UNKNOWN, DictValue.of());
     object.wasReturnedBy(parent, method);
     return standIn(anonymous(), object, CreateOptions.FOR_EVER).entry().made().map(verticle -> {
       ObjectRuntime made = verticle.runtime();

@@ -37,7 +37,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class WorkerObject implements StandIn.Elsewhere {
   private static final CallTarget POOL = CallTarget.of(SharedPool.WORKERS);
-  /** Ends the id of an object that has a thread for each caller. The worker gets the caller after it. */
+  /** Ends the id of an object whose worker orders its calls. The keys of the stand-in and the caller follow it. */
   private static final String PER_CALLER = "@caller:";
   /** Begins the holder of a call whose thread waits for the answer, so that overlapping cannot reorder its calls. */
   private static final String OF_THREAD = "thread:";
@@ -128,7 +128,7 @@ public final class WorkerObject implements StandIn.Elsewhere {
     }
     return invoke.answer().onComplete(done -> running.remove(invoke)).compose(answer -> {
       DictValue result = (DictValue) answer;
-      return result.get("object") instanceof DictValue ? standIns.share(result, name, method)
+      return result.get("object") instanceof DictValue ? standIns.share(result, name, method, overlaps(call))
           : Future.succeededFuture(PlainMethod.ITSELF.equals(result.get("result")) ? PlainMethod.ITSELF
               : result.get("result"));
     });
@@ -148,9 +148,13 @@ public final class WorkerObject implements StandIn.Elsewhere {
     // Only a worker that has listed signatures understands one. Those of renamed methods are the host's.
     String asked = given.overload() == null || type.model().methods().reasons().size() == renamed.size() ? method
         : Signatures.of(method, given.overload());
-    String id = !overlaps(call) ? object.id() : object.id() + UUID.nameUUIDFromBytes(
-        (call.caller().session() + " " + call.caller().holder()).getBytes(StandardCharsets.UTF_8));
+    String id = !object.id().endsWith(PER_CALLER) ? object.id() : object.id() + keyOf(name)
+        + (overlaps(call) ? "." + keyOf(call.caller().session() + " " + call.caller().holder()) : "");
     return Arguments.positional(Value.of(id), Value.of(asked), Value.list(args), new DictValue(named));
+  }
+
+  private static UUID keyOf(String secret) {
+    return UUID.nameUUIDFromBytes(secret.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

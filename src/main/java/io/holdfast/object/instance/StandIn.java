@@ -14,8 +14,10 @@ import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StandIn extends OpaqueInstance {
   private final Elsewhere object;
+  private final Set<Future<Value>> overlapping = new HashSet<>();
 
   /** The object that lives in another process. Its methods are called on the context of the stand-in. */
   public interface Elsewhere {
@@ -73,7 +76,18 @@ public final class StandIn extends OpaqueInstance {
   @Override
   protected Object run(OperationModel operation, Arguments arguments) {
     Call call = running();
-    return object.overlaps(call) ? runBesideOthers(operation, call) : passOn(operation, call);
+    if (!object.overlaps(call)) {
+      return passOn(operation, call);
+    }
+    if (call.deadlineMs() == Call.NO_DEADLINE || overlapping.isEmpty()) {
+      return runBesideOthers(operation, call);
+    }
+    // It waits here and not in the worker, so that a Timeout can say that it has not run.
+    Future<?> earlier = Future.join(List.copyOf(overlapping));
+    WaitLine line = openOnLook();
+    earlier.onComplete(done -> line.look());
+    return line.park(Wait.forever(), earlier::isComplete, () -> null, () -> null, () -> { })
+        .compose(free -> runBesideOthers(operation, call));
   }
 
   /** Parks the caller, so that the turn is free, and a repeat joins the call that runs. */
@@ -88,7 +102,9 @@ public final class StandIn extends OpaqueInstance {
       ran(operation);
       passed.cancel();
     });
+    overlapping.add(outcome.future());
     passOn(operation, passed).onComplete(done -> host().run(() -> nextTurn(() -> {
+      overlapping.remove(outcome.future());
       outcome.handle(done);
       line.look();
     })));

@@ -1,0 +1,62 @@
+"""A method that waits for another caller gives way, or the log says that it does not."""
+import logging.handlers
+import multiprocessing
+import queue
+import threading
+import unittest
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import Any, Callable
+from unittest import mock
+
+import holdfast
+from holdfast.workers import turns
+
+from .drop_in import LATEST_S
+from .host import HOST, KEY
+
+
+@mock.patch.multiple(turns, GIVE_WAY_S=0.01, WARN_AFTER_S=0.05)
+class TurnsTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.turns, self.threads, self.log = turns.Turns(turns.Blockers()), ThreadPoolExecutor(2), queue.Queue()
+        self.addCleanup(self.threads.shutdown)
+        handler, logger = logging.handlers.QueueHandler(self.log), logging.getLogger("holdfast")
+        logger.addHandler(handler)
+        self.addCleanup(logger.removeHandler, handler)
+
+    def one_behind_another(self, first: Callable[[], Any], second: Callable[[], Any]) -> Any:
+        begun = threading.Event()
+
+        def call(name: str, work: Callable[[], Any]) -> Any:
+            with self.turns.taken("key", name, (object, name)) as is_wanted:
+                begun.set()
+                return work() if is_wanted else "skipped"
+        running = self.threads.submit(call, "first", first)
+        begun.wait(LATEST_S)
+        return running, self.threads.submit(call, "second", second)
+
+    def test_a_method_that_waits_in_a_primitive_gives_way(self) -> None:
+        for jobs in queue.Queue(), queue.SimpleQueue(), multiprocessing.Queue():
+            first, _ = self.one_behind_another(lambda jobs=jobs: jobs.get(timeout=LATEST_S),
+                                               lambda jobs=jobs: jobs.put(1))
+            self.assertEqual(1, first.result())
+        lock = threading.Lock()
+        lock.acquire()
+        first, _ = self.one_behind_another(lambda: lock.acquire(timeout=LATEST_S), lock.release)
+        self.assertTrue(first.result())
+
+    def test_one_that_waits_for_its_own_work_keeps_its_turn_with_a_warning(self) -> None:
+        work: "Future[None]" = Future()
+        self.addCleanup(work.cancel)
+        _, second = self.one_behind_another(work.result, list)
+        self.assertIn("object.first() has run for", self.log.get(timeout=LATEST_S).message)
+        self.turns.give_up("second")
+        self.assertEqual("skipped", second.result(LATEST_S))
+
+    def test_a_named_object_does_not_hang_in_silence(self) -> None:
+        event = threading.Event()
+        with holdfast.Manager(HOST, KEY) as m, m.share("blocked-%d" % id(event), event):
+            waited = self.threads.submit(m.find("blocked-%d" % id(event)).wait, LATEST_S)
+            self.assertIn("Event.wait() has run for", self.log.get(timeout=LATEST_S).message)
+            event.set()
+            self.assertTrue(waited.result())
