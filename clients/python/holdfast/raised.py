@@ -25,9 +25,10 @@ def as_raised(failed: Failed, opener: Opener) -> Exception:
         args = opened_apart(sent.making[1], opener)
         state = {name: opened_apart(each, opener) for name, each in (sent.state or {}).items()
                  if name[:2] != "__" or name == "__notes__"}
-        readable = {name: each for name, each in state.items() if not isinstance(each, Unreadable)}
+        readable = {name: each for name, each in state.items()
+                    if not isinstance(each, Unreadable) and name not in ("type", "message", "arguments", "stack")}
         return rebuilt(also_failed(kind), failed.arguments if isinstance(args, Unreadable) else args,
-                       {**vars(failed), **readable, "type": failed.type}, failed.stack, failed.message) or failed
+                       {**vars(failed), **readable}, failed.stack, failed.message) or failed
     except Exception:  # it has no pickle or an unusual one, or its class refuses subclasses
         return failed
 
