@@ -36,6 +36,12 @@ class _Thread(threading.local):
 _thread = _Thread()
 
 
+class AndPublic(Tuple[str, ...]):
+    """As `exposed`: these names, and all public methods, which programs may call whatever their proxy type lists."""
+
+    and_public = True  # which the code of workers can read without an import
+
+
 class _Ident(str):
     """The id in a token. A connection gets only this with a request, so it knows how to call the object."""
 
@@ -108,6 +114,8 @@ class RegisteredProxy(managers.BaseProxy, Proxy):
         if ident is None or name[:1] == "_":
             raise AttributeError("%r object has no attribute %r" % (type(self).__name__, name))
         if name in ident.operations:
+            if name not in getattr(ident.proxytype, "_exposed_", (name,)):
+                _warn_of_unlisted(ident.proxytype.__name__, name)
             return lambda *args, **named: ident.call(name, args, named)
         if "in_worker" not in ident.described or name in vars(ObjectOperations) or name in ident.operations.values():
             return getattr(ident.remote, name)
@@ -166,6 +174,12 @@ def _warn_of_built_in(typeid: str, kind: str) -> None:
          "this class, or register it under another name", typeid, kind)
 
 
+@functools.lru_cache(maxsize=1_000)
+def _warn_of_unlisted(proxytype: str, method: str) -> None:
+    tell("%s() is called although %s._exposed_ does not list it. Add it there, or hide it with register(exposed=...)",
+         method, proxytype)
+
+
 def _opened(remote: Remote, proxytype: Any, described: Description) -> Any:
     declared = proxy_types_of(remote._line).get(remote._at.type.removeprefix("worker:"))
     return _made(remote, proxytype or declared, described)
@@ -179,6 +193,8 @@ def _made(remote: Remote, proxytype: Any, described: Description) -> Any:
     # AutoProxy puts these names into source code.
     exposed = tuple(each for each in ident.operations if each.isidentifier() and not keyword.iskeyword(each))
     if proxytype is None or proxytype is standard.AutoProxy:
+        if "__next__" in exposed:  # it is its own iterator, and __iter__ would return a copy
+            exposed = tuple(each for each in exposed if each != "__iter__")
         proxytype = standard.MakeProxyType("AutoProxy[%s]" % token.typeid, exposed)
     if isinstance(proxytype, type) and issubclass(proxytype, managers.BaseProxy):
         made = _blank(proxytype, remote)
@@ -200,10 +216,24 @@ def _blank(proxytype: Any, remote: Remote) -> Any:
     return made
 
 
+def _attribute(proxy: Any, name: str, of_proxytype: Any) -> Any:
+    """A proxy type's own __getattr__ must hide neither the methods nor the operations that every object has."""
+    is_method = name[:1] != "_" and name in getattr(vars(proxy).get("_id"), "operations", ())
+    if not (is_method and of_proxytype is standard.NamespaceProxy.__getattr__):  # it would give the method of a copy
+        try:
+            return of_proxytype(proxy, name)
+        except AttributeError:
+            if not is_method and name not in vars(ObjectOperations):
+                raise
+    return RegisteredProxy.__getattr__(proxy, name)
+
+
 @functools.lru_cache(maxsize=1_000)
 def _joined(proxytype: Any) -> Any:
     members = {"__module__": proxytype.__module__}
     if hasattr(proxytype, "__next__") and not hasattr(proxytype, "__iter__"):
         members["__iter__"] = Remote.__iter__
+    if hasattr(proxytype, "__getattr__"):
+        members["__getattr__"] = lambda proxy, name: _attribute(proxy, name, proxytype.__getattr__)
     own = () if proxytype is managers.BaseProxy else (proxytype,)
     return type(proxytype)(proxytype.__name__, (*own, RegisteredProxy), members)
