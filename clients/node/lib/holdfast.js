@@ -7,7 +7,7 @@ const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { asKey } = require('./opaque.js');
 const { Session } = require('./session.js');
-const { Caller, Target } = require('./shared-object.js');
+const { Caller, SharedObject, TARGET, Target } = require('./shared-object.js');
 const { States } = require('./states.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
@@ -90,6 +90,7 @@ class Holdfast {
 
   constructor(session) {
     this.#session = session;
+    session.revive = (reference) => (reference.name.includes('*') ? this.at(reference) : reference); // a child
     this.host = this.at(new Reference('', 'host', 0));
     this.#states = new States(this.host, session);
   }
@@ -175,7 +176,17 @@ class Holdfast {
 
   /** The object that a reference names, and never another one. */
   at(reference) {
+    if (reference instanceof SharedObject) {
+      const type = Object.keys(PROXIES).find((name) => reference instanceof PROXIES[name]);
+      return this.#proxy(type, reference[TARGET].pinned());
+    }
     return this.#proxy(reference.type, new Target(undefined, { reference }));
+  }
+
+  /** Sets the function that hears when a listener has missed events, or has ended. */
+  onListenerNotice(handler) {
+    if (typeof handler !== 'function') throw new TypeError('onListenerNotice needs a function, such as (notice) => …');
+    this.#session.listeners.onNotice = handler;
   }
 
   /** Runs the calls that `record` makes as one: all take effect, or none. It gets a function for the objects. */

@@ -86,7 +86,7 @@ final class ListenerFeed {
         return;
       }
       polls++;
-      position = Arguments.positional(stream == null ? Value.of("") : stream, next);
+      position = Arguments.positional(stream == null ? Value.of("") : stream, next, Value.of(true));
     }
     feeds.calls.poll(object, ReferenceNames.EVENTS, position, POLL_MS).compose(answer -> answered((DictValue) answer))
         .onSuccess(handled -> poll()).onFailure(this::failed);
@@ -116,7 +116,13 @@ final class ListenerFeed {
   }
 
   private void add(List<Value> event, Map<ContextInternal, EventRun> runs) {
-    LocalListener listener = byId.get(((IntValue) event.get(0)).value());
+    for (Value id : ((ListValue) event.get(0)).items()) {
+      add(byId.get(((IntValue) id).value()), event, runs);
+    }
+  }
+
+  /** @param listener null if the client has forgotten it */
+  private void add(LocalListener listener, List<Value> event, Map<ContextInternal, EventRun> runs) {
     if (listener != null && event.get(1) instanceof StringValue method) {
       runOf(listener, runs).addEvent(listener, method.value(), ((ListValue) event.get(2)).items());
     } else if (listener != null) {
@@ -161,7 +167,7 @@ final class ListenerFeed {
       byId.values().forEach(each -> runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, why.getMessage()));
     }
     if (!opened.tryFail(!(why instanceof NoSuchOperation) ? why : new NoSuchOperation("'" + object + "' takes no "
-        + "listeners. Only a plain Java class in a host of version 0.9 or later does; upgrade the host, or share the "
+        + "listeners. Only a plain Java class in a host of version 0.8 or later does; upgrade the host, or share the "
         + "object with SharedVerticle"))) {
       runs.values().forEach(EventRun::start);
     }
