@@ -131,6 +131,7 @@ class Manager(Registry, States, _Objects):
     @property
     def address(self) -> Address:
         """The first address of the host."""
+        self._line.spread.is_anywhere = True
         return self._line.settings.addresses[0]  # type: ignore[no-any-return]
 
     @property

@@ -16,6 +16,7 @@ from .backoff import backoff_pause
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .lookout import POLL_S, Lookout
 from .outages import tell
+from .processes import Spread
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
 from .sync import CONNECT_S, LASTS_S, LONGEST_PAUSE_S
@@ -64,6 +65,16 @@ class _Stream(asyncio.Protocol):
             self.answers.put_nowait({})
         self.connection.broken(self)
 
+    def hold_weakly(self, connection: "Connection") -> None:
+        """Until the next call, only the program keeps the connection alive."""
+        loop, transport = connection.loop, self.transport
+
+        def close(_: object) -> None:
+            transport.set_protocol(asyncio.Protocol())
+            with contextlib.suppress(RuntimeError):  # the loop is closed
+                loop.call_soon_threadsafe(transport.abort)
+        self.connection = weakref.proxy(connection, close)
+
 
 class _Keeper:
     """Stands for the background thread of holdfast.keeper: here, the loop does its work."""
@@ -92,7 +103,9 @@ class Connection:
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
-        self.session = Session(settings, Opener(self._proxy, settings.instances))
+        own = weakref.proxy(self)  # without a cycle, a private host ends soon after its last proxy
+        self.session = Session(settings, Opener(lambda at: own._proxy(at), settings.instances))
+        self.spread = Spread()
         self.closed = False
         self.stream: Optional[_Stream] = None
         self.out: List[bytes] = []
@@ -223,6 +236,8 @@ class Connection:
         if self.closed:
             raise Unavailable("this manager is closed")
         frame = self.session.add(call)
+        if self.stream is not None:
+            self.stream.connection = self  # nothing else may refer to the task that waits
         quiet = call.created - self.heard > QUIET_S
         if self.stream is not None and (not quiet and not self.probing or self._answers(self.stream, call.created)):
             call.sent = call.created
@@ -520,7 +535,12 @@ class Connection:
                 self._write(PING)
         for look in self.keeper.on_tick:
             self.loop.call_soon(look)  # what a program's own function raises must not end this
-        self.loop.call_later(self.tick, self._tick)
+        if self.settings.private and self.stream is not None and not session.pending:
+            self.stream.hold_weakly(self)
+            own = weakref.ref(self)
+            self.loop.call_later(self.tick, lambda: alive._tick() if (alive := own()) else None)
+        else:
+            self.loop.call_later(self.tick, self._tick)
 
     async def close(self) -> None:
         """Ends the session: the host releases all that it holds. Calls that still wait fail."""

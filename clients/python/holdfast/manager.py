@@ -1,7 +1,6 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
 import functools
-import importlib
 import weakref
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
 from typing import List, Set, cast, overload
@@ -120,7 +119,9 @@ class Registry:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
         from multiprocessing.managers import SyncManager
-        importlib.import_module("holdfast.registered")
+        from .registered import AndPublic
+        if exposed is None and callable is not None and getattr(proxytype, "_exposed_", None) is not None:
+            exposed = AndPublic(proxytype._exposed_)
         if "_office" not in vars(cls):
             cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
         before = cls._office._registry.get(typeid)  # a client's declaration does not replace what a worker needs
@@ -211,6 +212,7 @@ class Manager(Registry, States, _Objects):
     @property
     def address(self) -> Address:
         """The first address of the host."""
+        self._line.spread.is_anywhere = True
         return self._line.settings.addresses[0]
 
     @property

@@ -1,10 +1,10 @@
-"""Ends a private host when nothing can call it any more: no manager or proxy here, and no child process."""
+"""Ends a private host when nothing can call it any more: no manager, proxy, pickle, address or child process."""
 import contextlib
 import os
 import threading
 import time
 import weakref
-from multiprocessing import connection, process
+from multiprocessing import connection
 from typing import Any, List
 
 from .proxy import open_lines
@@ -17,17 +17,17 @@ class Users:
 
     def __init__(self, line: Any, host: Any, actors: Any) -> None:
         self._host, self._actors, self._addresses = host, actors, line.settings.addresses
-        self._pickled = getattr(line, "pickled", ())
+        self._spread = line.spread
         # Each forked child inherits the second end, so the first one becomes readable when all have ended.
         self._forks, self._inherited = connection.Pipe(False)
         _all.add(self)
         weakref.finalize(line, self._forgotten).atexit = False
 
     def _forgotten(self) -> None:
-        if self._host.pid != os.getpid() or self._host.is_stopped:
+        if self._host.pid != os.getpid() or self._host.is_stopped or self._spread.is_anywhere:
             return
         self._inherited.close()
-        children = _children() if self._pickled else []
+        children = list(self._spread.children.values())
         if not self._remain(children):
             self._host.stop()
             return
@@ -55,13 +55,8 @@ def count_this_process_out() -> None:
         each._inherited.close()
 
 
-def _children() -> List[Any]:
-    """Not active_children(), which could take the exit code from a thread that joins."""
-    return [each for each in list(vars(process)["_children"]) if not each.name.startswith("holdfast-")]
-
-
 def _runs(child: Any) -> bool:
     try:
-        return not connection.wait([child.sentinel], 0)
-    except (ValueError, OSError):  # the program has closed it
+        return child.returncode is None and not connection.wait([child.sentinel], 0)
+    except (AttributeError, ValueError, OSError):  # it has failed to start, or the program has closed it
         return False

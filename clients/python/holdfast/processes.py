@@ -22,6 +22,22 @@ class Connection(Protocol):
         """Ends the session."""
 
 
+class Spread:
+    """Who may reach a host without this process's connection. A private host has to stay for them."""
+
+    def __init__(self) -> None:
+        self.is_anywhere = False  # the program has the address, or the pickle of a proxy
+        self.children: "weakref.WeakValueDictionary[int, Any]" = weakref.WeakValueDictionary()  # their Popens
+
+    def note_pickle(self) -> None:
+        context: Any = sys.modules.get("multiprocessing.context")
+        child = context and context.get_spawning_popen()
+        if child is None:
+            self.is_anywhere = True
+        else:
+            self.children[id(child)] = child
+
+
 connections: "weakref.WeakSet[Connection]" = weakref.WeakSet()
 LAST = -1_000  # the priority of a finalizer of multiprocessing that runs after all others
 

@@ -191,7 +191,7 @@ class Proxy:
                             "make a Manager there")
         key = settings.key if _is_spawning() else b""  # stays out of all other pickles
         at = self._holdfast_reference()
-        self._line.pickled.add(True)
+        self._line.spread.note_pickle()
         parts = (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation, self._asked,
                  INCARNATION in self._tail)
         if _is_spawning():  # the child lacks what the program has registered while it ran

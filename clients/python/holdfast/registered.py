@@ -6,6 +6,7 @@ import functools
 import itertools
 import keyword
 import pickle
+import re
 import threading
 from multiprocessing import managers
 from typing import Any, Dict, List, Optional, Tuple
@@ -117,7 +118,8 @@ class RegisteredProxy(managers.BaseProxy, Proxy):
             if name not in getattr(ident.proxytype, "_exposed_", (name,)):
                 _warn_of_unlisted(ident.proxytype.__name__, name)
             return lambda *args, **named: ident.call(name, args, named)
-        if "in_worker" not in ident.described or name in vars(ObjectOperations) or name in ident.operations.values():
+        if ("in_worker" not in ident.described or name in vars(ObjectOperations)
+                or _camel_case(name) in map(_camel_case, ident.operations.values())):
             return getattr(ident.remote, name)
         raise NoSuchOperation("%s has no exposed method '%s'; it has %s"
                               % (ident.remote._at.type, name, ", ".join(ident.operations) or "none"))
@@ -139,6 +141,11 @@ class RegisteredProxy(managers.BaseProxy, Proxy):
 
 
 Remote.register(RegisteredProxy)
+
+
+def _camel_case(name: str) -> str:
+    """The host takes add_item for addItem, and the reverse."""
+    return re.sub("_(.)", lambda found: found[1].upper(), name)
 
 
 def as_registered(proxy: Any, typeid: Optional[str] = None) -> Any:

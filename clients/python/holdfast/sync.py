@@ -12,7 +12,7 @@ import threading
 import time
 import weakref
 from collections import deque
-from typing import Any, Callable, Deque, Iterator, List, Optional, Set, Tuple
+from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
 
 from .backoff import backoff_pause
 from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
@@ -20,7 +20,7 @@ from .keeper import Keeper
 from .listeners import Listeners
 from .lookout import POLL_S, Lookout
 from .outages import tell
-from .processes import close_at_exit, connections
+from .processes import Spread, close_at_exit, connections
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
 from .streams import QUIET_S, Plain, converse, readable, stream_of
@@ -52,7 +52,7 @@ class Connection:
         self.manager: Callable[[], Any] = lambda: None  # a weak reference
         self.registry: Any = None  # the class of that manager
         self.has_hosted = False  # whether that manager has asked for an object of a worker
-        self.pickled: Set[bool] = set()  # not empty once one of its proxies was
+        self.spread = Spread()
         self.guests: Any = weakref.WeakValueDictionary()  # unpickled proxies, which may be of another manager
         self.listeners = Listeners(self)
         self._begin()

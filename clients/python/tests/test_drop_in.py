@@ -172,6 +172,17 @@ class EndsTest(unittest.TestCase):
         self.assertIsNotNone(host.process.poll())
         self.assertEqual([False], [each.is_alive() for each in host.workers])
 
+    def test_so_does_that_of_an_event_loop_when_its_last_call_has_ended(self) -> None:
+        async def forget() -> None:
+            m = await aio.Manager(lease=1).connect()
+            host, event, waited = m._host, await m.Event(), asyncio.Queue()
+            self.addCleanup(host.stop)
+            asyncio.ensure_future(event.wait(2 * m._line.tick)).add_done_callback(waited.put_nowait)
+            del m, event
+            self.assertFalse((await waited.get()).result())
+            await asyncio.to_thread(host.process.wait, LATEST_S)
+        asyncio.run(forget())
+
     def test_a_child_with_a_proxy_keeps_it_running(self) -> None:
         for method in {"fork", "spawn"} & set(multiprocessing.get_all_start_methods()):
             m, (here, there) = holdfast.Manager(patience=1), multiprocessing.Pipe()
