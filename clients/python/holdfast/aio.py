@@ -28,7 +28,7 @@ from .keys import given_key, trimmed
 from .listeners import ListenerNotice
 from .locks import WORKERS
 from .manager import Registry
-from .namesakes import chosen_by
+from .namesakes import chosen_by, handler_or_namesake
 from .options import given as given_options, lifetime
 from .outages import tell
 from .protocol import Address, Settings, addresses_of, prefix_of
@@ -203,6 +203,7 @@ class Manager(Registry, States, _Objects):
         if it has lost the lock, the batch fails with StaleToken."""
         return Together(self.host if guard is None else guarded(self.host, guard))
 
+    @chosen_by(handler_or_namesake)
     def on_listener_notice(self, handler: Callable[[ListenerNotice], Any]) -> None:
         """Sets the function that hears when a listener that you have passed to an object has missed events, or has
         ended. It runs as that listener does. Without one, the client logs a warning."""

@@ -13,7 +13,7 @@ from .errors import BadArguments, Denied
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .listeners import ListenerNotice
 from .locks import WORKERS, acting_barrier
-from .namesakes import actor_or_namesake, chosen_by, run_or_namesake, share_or_namesake
+from .namesakes import actor_or_namesake, chosen_by, handler_or_namesake, run_or_namesake, share_or_namesake
 from .objects import Objects
 from .options import given as given_options, lifetime
 from .pipelines import Pipeline
@@ -279,6 +279,7 @@ class Manager(Registry, States, _Objects):
         if it has lost the lock, the batch fails with StaleToken."""
         return Together(self.host if guard is None else guarded(self.host, guard))
 
+    @chosen_by(handler_or_namesake)
     def on_listener_notice(self, handler: Callable[[ListenerNotice], Any]) -> None:
         """Sets the function that hears when a listener that you have passed to an object has missed events, or has
         ended. It runs as that listener does. Without one, the client logs a warning."""

@@ -56,6 +56,12 @@ def run_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> A
     return method(manager, *args, **named) if own is None else own
 
 
+def handler_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
+    is_own = len(args) + len(named) == 1 and callable(args[0] if args else named.get("handler"))
+    own = None if is_own else _namesake(manager, method, args, named)
+    return method(manager, *args, **named) if own is None else own
+
+
 def share_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:
     is_own = is_for_share(method, args, named) and not manager._is_offered("share")
     own = None if is_own else _namesake(manager, method, args, named)

@@ -15,7 +15,7 @@ CONSTRUCTORS = set("""Array Barrier BoundedSemaphore Condition Counter Event Joi
     Queue RLock RWLock Schedule Semaphore Topic Value dict list set""".split())
 OF_MANAGER = set("Pool address batch connect find host join named pipeline register shutdown start".split())
 # These have come since version 0.2, so each must give way to a class.
-LATER = {"actor", "run_actors", "state", "states", "entries", "mend", "follow", "until", "share"}
+LATER = {"actor", "run_actors", "state", "states", "entries", "mend", "follow", "until", "share", "on_listener_notice"}
 BUILT_IN = set("""array barrier bounded_semaphore condition counter dict event joinable_queue latch limiter list lock
     namespace pool queue rlock rwlock schedule semaphore set topic value""".split())
 
