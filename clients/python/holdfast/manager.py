@@ -202,6 +202,7 @@ class Manager(Registry, States, _Objects):
                 self._line.open()
             self._line.manager, self._line.registry = weakref.ref(self), type(self)
             if self._host is not None:
+                self._line.itself = None  # the host ends with the last proxy
                 self._host.end_with(self._line, self._actors)
                 if self._has_callables:
                     self._host.work(None, type(self)._registered)

@@ -85,6 +85,8 @@ class Connection:
         self.trouble = ""
         self.leaving = False  # whether a closed connection still says goodbye
         self.keeper = Keeper(self)
+        # With this cycle, a connection whose last proxy ends with the process is still there to end its session.
+        self.itself: Optional[Connection] = self
         self.told: Deque[Callable[[], None]] = deque()  # callbacks that are due
 
     def __del__(self) -> None:
