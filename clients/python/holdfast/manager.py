@@ -1,7 +1,6 @@
 """The manager: where all shared objects come from."""
 # mypy: disable-error-code="no-any-return"
 import functools
-import importlib
 import weakref
 from typing import TYPE_CHECKING, Any, Callable, Dict, Iterable, Optional, Sequence, Tuple, Type, TypeVar, Union
 from typing import List, Set, cast, overload
@@ -14,7 +13,7 @@ from .errors import BadArguments, Denied
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .listeners import ListenerNotice
 from .locks import WORKERS, acting_barrier
-from .namesakes import actor_or_namesake, chosen_by, run_or_namesake, share_or_namesake
+from .namesakes import actor_or_namesake, chosen_by, handler_or_namesake, run_or_namesake, share_or_namesake
 from .objects import Objects
 from .options import given as given_options, lifetime
 from .pipelines import Pipeline
@@ -120,7 +119,9 @@ class Registry:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
         from multiprocessing.managers import SyncManager
-        importlib.import_module("holdfast.registered")
+        from .registered import AndPublic
+        if exposed is None and callable is not None and getattr(proxytype, "_exposed_", None) is not None:
+            exposed = AndPublic(proxytype._exposed_)
         if "_office" not in vars(cls):
             cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
         before = cls._office._registry.get(typeid)  # a client's declaration does not replace what a worker needs
@@ -201,6 +202,7 @@ class Manager(Registry, States, _Objects):
                 self._line.open()
             self._line.manager, self._line.registry = weakref.ref(self), type(self)
             if self._host is not None:
+                self._line.itself = None  # the host ends with the last proxy
                 self._host.end_with(self._line, self._actors)
                 if self._has_callables:
                     self._host.work(None, type(self)._registered)
@@ -211,6 +213,7 @@ class Manager(Registry, States, _Objects):
     @property
     def address(self) -> Address:
         """The first address of the host."""
+        self._line.spread.is_anywhere = True
         return self._line.settings.addresses[0]
 
     @property
@@ -277,6 +280,7 @@ class Manager(Registry, States, _Objects):
         if it has lost the lock, the batch fails with StaleToken."""
         return Together(self.host if guard is None else guarded(self.host, guard))
 
+    @chosen_by(handler_or_namesake)
     def on_listener_notice(self, handler: Callable[[ListenerNotice], Any]) -> None:
         """Sets the function that hears when a listener that you have passed to an object has missed events, or has
         ended. It runs as that listener does. Without one, the client logs a warning."""
