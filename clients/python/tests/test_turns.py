@@ -24,11 +24,11 @@ class TurnsTest(unittest.TestCase):
         logger.addHandler(handler)
         self.addCleanup(logger.removeHandler, handler)
 
-    def one_behind_another(self, first: Callable[[], Any], second: Callable[[], Any]) -> Any:
-        begun = threading.Event()
+    def one_behind_another(self, first: Callable[[], Any], second: Callable[[], Any], **declared: bool) -> Any:
+        begun, kind = threading.Event(), type("object", (), declared)
 
         def call(name: str, work: Callable[[], Any]) -> Any:
-            with self.turns.taken("key", name, (object, name)) as is_wanted:
+            with self.turns.taken("key", name, (kind, name)) as is_wanted:
                 begun.set()
                 return work() if is_wanted else "skipped"
         running = self.threads.submit(call, "first", first)
@@ -36,13 +36,22 @@ class TurnsTest(unittest.TestCase):
         return running, self.threads.submit(call, "second", second)
 
     def test_a_method_that_waits_in_a_primitive_gives_way(self) -> None:
-        for jobs in queue.Queue(), queue.SimpleQueue(), multiprocessing.Queue():
+        for jobs in queue.Queue(), multiprocessing.Queue():
             first, _ = self.one_behind_another(lambda jobs=jobs: jobs.get(timeout=LATEST_S),
                                                lambda jobs=jobs: jobs.put(1))
             self.assertEqual(1, first.result())
+
+    def test_a_class_declares_that_it_never_gives_way(self) -> None:
+        event = threading.Event()
+        self.addCleanup(event.set)
+        _, second = self.one_behind_another(event.wait, list, _concurrent_=False)
+        self.assertIn("object.first() has run for", self.log.get(timeout=LATEST_S).message)
+        self.assertFalse(second.done())
+
+    def test_a_class_declares_that_it_needs_no_turns(self) -> None:
         lock = threading.Lock()
         lock.acquire()
-        first, _ = self.one_behind_another(lambda: lock.acquire(timeout=LATEST_S), lock.release)
+        first, _ = self.one_behind_another(lambda: lock.acquire(timeout=LATEST_S), lock.release, _concurrent_=True)
         self.assertTrue(first.result())
 
     def test_one_that_waits_for_its_own_work_keeps_its_turn_with_a_warning(self) -> None:

@@ -3,9 +3,7 @@
 Classes without locks rely on the first rule, and classes that were written for CPython's server on the second. Python
 has no hook for a thread that waits, so the next call in line looks at the stack of the one that runs."""
 import contextlib
-import linecache
 import logging
-import re
 import sys
 import threading
 import time
@@ -17,13 +15,12 @@ WARN_AFTER_S = 10.0
 _PRIMITIVES = {"threading", "_thread", "queue", "_queue", "multiprocessing.queues", "multiprocessing.synchronize"}
 _BENEATH = {"multiprocessing.connection", "selectors"}
 _FOR_OWN_WORK = {"concurrent.futures._base", "multiprocessing.pool"}
-_NATIVE_WAIT = re.compile(r"\.acquire\(|\.get\((\)|timeout|block)|^\s*with [\w.]+:")  # Lock, SimpleQueue: no frame
 Method = Tuple[type, str]
 
 
 def wait_of(frame: Any) -> object:
     """None unless this stack waits in a primitive or for a proxy. The value stays equal while the wait lasts."""
-    waits = bool(frame and _NATIVE_WAIT.search(linecache.getline(frame.f_code.co_filename, frame.f_lineno or 0)))
+    waits = False  # a Lock or SimpleQueue has no frame, so it looks like any other native call
     while frame is not None:
         module = frame.f_globals.get("__name__")
         if module == "multiprocessing.managers":
@@ -36,7 +33,14 @@ def wait_of(frame: Any) -> object:
     return None
 
 
+def declared_concurrent(method: Method) -> Optional[bool]:
+    declared = getattr(method[0], "_concurrent_", None)
+    return declared if isinstance(declared, bool) else None
+
+
 def is_thread_safe(method: Method) -> bool:
+    if declared_concurrent(method) is not None:
+        return bool(declared_concurrent(method))
     owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
     return owner.__module__ in _PRIMITIVES or owner.__module__ in _FOR_OWN_WORK
 
@@ -73,7 +77,8 @@ class Blockers:
             for kind, name in late:
                 logging.getLogger("holdfast").warning(
                     "%s.%s() has run for %g s, and other calls of its object wait until it returns. If it waits for "
-                    "one of them, let its caller wait at a shared Queue or Event instead",
+                    "one of them, let its caller wait at a shared Queue or Event instead. For unnamed objects of a "
+                    "registered class that is safe for threads, you can also set _concurrent_ = True in the class",
                     kind.__name__, name, WARN_AFTER_S)
 
 
@@ -127,6 +132,8 @@ class Turns:
 
     def _wait_behind(self, key: str, running: _Turn, turn: _Turn) -> None:
         before, since = None, 0.0
+        if declared_concurrent(running.method) is False:
+            turn.moved.wait()
         while not turn.moved.wait(LOOK_EVERY_S):
             wait = wait_of(sys._current_frames().get(running.thread)) if running.runs else None
             if wait is None or wait != before:
