@@ -6,7 +6,7 @@ const { HoldfastError, errors } = require('./errors.js');
 const { parseFrame } = require('./opaque.js');
 const { withFiles } = require('./tls-files.js');
 const { decode } = require('./values.js');
-const { explained } = require('./versions.js');
+const { explained, explainedFailure } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
 const HANDSHAKE_MS = 5_000;
@@ -264,7 +264,7 @@ function frame(address, replyAddress, body) {
 /** The error that a frame of the type err has. */
 function errorOf({ error, message }, server) {
   const type = errors[error?.code] ?? errors.Unknown;
-  if (type === errors.Failed) return new type(error.message ?? error.type, decode(error));
+  if (type === errors.Failed) return new type(explainedFailure(error.message ?? error.type), decode(error));
   const said = error?.message ?? message;
   if (type === errors.ObjectGone && error.about) {
     return Object.defineProperty(new type(said), 'late', { value: error.late === true, writable: true });

@@ -28,9 +28,20 @@ function explained(message, server) {
     + `and this client ${version}. Upgrade the host`;
 }
 
+/**
+ * Only a host that cannot return children ends an error with these words.
+ *
+ * @param {string} message
+ * @returns {string}
+ */
+function explainedFailure(message) {
+  if (!String(message).endsWith('or add getters. The operation has run')) return message;
+  return `${message}. To return an object by reference, upgrade the host to version 0.8 or later`;
+}
+
 /** Whether the object had ended before the call came. Other calls may have waited in it. */
 function cameLate(error) {
   return error instanceof errors.ObjectGone && (error.late ?? CAME_LATE.test(error.message));
 }
 
-module.exports = { cameLate, explained };
+module.exports = { cameLate, explained, explainedFailure };

@@ -19,7 +19,7 @@ from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
-from .versions import came_late, explained
+from .versions import came_late, explained, explained_failure
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -367,6 +367,8 @@ class Session:
         code, message = str(error.get("code")), str(error.get("message", frame.get("message")))
         if code in ("BadArguments", "NoSuchOperation"):
             message = explained(message, self.server)
+        elif (longer := explained_failure(message)) != message:
+            message, arguments = longer, [longer]
         made = error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
                         self.opener.instance(error.get("instance"), str(error.get("type"))))
         with contextlib.suppress(Exception):  # most errors have none, and the error itself has to arrive

@@ -43,6 +43,13 @@ def lacks_type(error: HoldfastError) -> bool:
     return isinstance(error, BadArguments) and (bool(error._about) or "no type is called " in str(error))
 
 
+def explained_failure(message: str) -> str:
+    """Only a host that cannot return children ends an error with these words."""
+    if not message.endswith("or add getters. The operation has run"):
+        return message
+    return message + ". To return an object by reference, upgrade the host to version 0.8 or later"
+
+
 def explained(message: str, server: str) -> str:
     """The message of a refusal. If the host does not know a name, and is older than this client, it says so.
 

@@ -22,6 +22,10 @@ class VersionsTest(unittest.TestCase):
         self.assertEqual("%s. If the name is right, the host is too old: it has version 0.1.0, and this client %s. "
                          "Upgrade the host" % (LACKS, holdfast.__version__), self.refusal("0.1.0", LACKS))
 
+    def test_so_is_one_that_cannot_return_a_child(self) -> None:
+        self.assertIn("upgrade the host", holdfast.versions.explained_failure(
+            "it has no public getters or fields; make it a record, or add getters. The operation has run"))
+
     def test_other_refusals_stay_as_they_are(self) -> None:
         for version, message in (holdfast.__version__, LACKS), ("development", LACKS), ("0.1.0", "it is negative"):
             self.assertEqual(message, self.refusal(version, message))

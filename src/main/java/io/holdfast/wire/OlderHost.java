@@ -2,6 +2,7 @@ package io.holdfast.wire;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ public final class OlderHost {
   public static final String CLIENT = OlderHost.class.getPackage().getImplementationVersion();
   private static final Pattern VERSION = Pattern.compile("(?:holdfast/)?((\\d{1,9})\\.(\\d{1,9})\\.\\d{1,9})");
   private static final Pattern UNKNOWN = Pattern.compile(" has no (parameter|option|operation) |^no type is called ");
+  private static final String NO_CHILDREN = "or add getters. The operation has run";
   private static final Pattern CAME_LATE = Pattern.compile("^this reference means an earlier object "
       + "|' is gone; ask for the name again |' was lost with its node, ");
 
@@ -42,7 +44,10 @@ public final class OlderHost {
    * @param server what the host calls itself, such as {@code holdfast/0.1.0}
    */
   public static HoldfastException explained(HoldfastException refusal, String server, String client) {
-    if (client == null || !(refusal instanceof BadArguments || refusal instanceof NoSuchOperation)) {
+    if (refusal instanceof Failed failed && failed.getMessage().endsWith(NO_CHILDREN)) {
+      return new Failed(failed.type(), failed.getMessage() + ". To return an object by reference, upgrade the host to "
+          + "version 0.8 or later", failed.arguments(), failed.remoteStack());
+    } else if (client == null || !(refusal instanceof BadArguments || refusal instanceof NoSuchOperation)) {
       return refusal;
     }
     Matcher theirs = VERSION.matcher(server);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.objects.Missing;
@@ -22,6 +23,14 @@ class OlderHostTest {
             + "and this client 0.3.0. Upgrade the host");
     assertThat(OlderHost.explained(new NoSuchOperation("queue has no operation 'pause'"), "holdfast/0.9.0", "0.10.0"))
         .isInstanceOf(NoSuchOperation.class).hasMessageContaining("too old");
+  }
+
+  @Test
+  void soIsOneThatCannotReturnAChild() {
+    Failed copied = new Failed("TypeError", "open gave a result that has no value: Chat$1 can never be a value: it has "
+        + "no public getters or fields; make it a record, or add getters. The operation has run");
+    assertThat(OlderHost.explained(copied, "holdfast/0.7.0", "0.8.0")).isInstanceOf(Failed.class)
+        .hasMessageStartingWith(copied.getMessage()).hasMessageContaining("upgrade the host");
   }
 
   @Test
