@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.vertx.core.Closeable;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -47,6 +48,10 @@ final class DictWatch implements DictListening {
   static Future<DictListening> begin(CallMaker calls, ObjectProxy dict, Object listener) {
     DictWatch made = new DictWatch(calls, dict, (Handler<DictChange<?, ?>>) listener);
     made.watch.exceptionHandler(made::fail).endHandler(end -> made.end()).handler(made::tell);
+    Closeable atUndeployment = closed -> made.close().onComplete(closed);
+    made.context.closeFuture().add(atUndeployment);
+    made.begun.future().compose(DictListening::ended)
+        .onComplete(over -> made.context.closeFuture().remove(atUndeployment));
     return made.begun.future();
   }
 

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,7 @@ final class ListenerFeed {
   private Value stream; // null until the first answer
   private Value next = Value.of(0);
   private long polls;
+  private final Set<Value> abandoned = new LinkedHashSet<>(); // for the next poll to report
   // of the one poll that is under way
   private int failures;
   private int refusals;
@@ -65,8 +67,10 @@ final class ListenerFeed {
   }
 
   /** The caller has the monitor. */
-  Passing pass(LocalListener.Key key, Function<LocalListener.Key, LocalListener> make) {
-    LocalListener listener = byKey.computeIfAbsent(key, make);
+  Passing pass(LocalListener.Key key, ContextInternal context, Function<LocalListener.Key, LocalListener> make) {
+    LocalListener listener = byKey.compute(key,
+        (same, known) -> known == null || known.isAbandoned() ? make.apply(key) : known);
+    listener.passedBy(context);
     byId.put(listener.id, listener);
     listener.stream = listener.stream == null ? stream : listener.stream;
     listener.passing++;
@@ -86,7 +90,8 @@ final class ListenerFeed {
         return;
       }
       polls++;
-      position = Arguments.positional(stream == null ? Value.of("") : stream, next, Value.of(true));
+      position = Arguments.positional(stream == null ? Value.of("") : stream, next, Value.of(true),
+          Value.list(List.copyOf(abandoned)));
     }
     feeds.calls.poll(object, ReferenceNames.EVENTS, position, POLL_MS).compose(answer -> answered((DictValue) answer))
         .onSuccess(handled -> poll()).onFailure(this::failed);
@@ -100,6 +105,7 @@ final class ListenerFeed {
       }
       stream = answer.get("stream");
       next = answer.get("next");
+      abandoned.clear();
       ((ListValue) answer.get("events")).items().forEach(each -> add(((ListValue) each).items(), runs));
       if (answer.get("held") instanceof ListValue held) {
         keepOnly(new HashSet<>(held.items()), runs);
@@ -112,20 +118,24 @@ final class ListenerFeed {
   }
 
   private EventRun runOf(LocalListener listener, Map<ContextInternal, EventRun> runs) {
-    return runs.computeIfAbsent(listener.context, context -> new EventRun(feeds, object, context));
+    return runs.computeIfAbsent(listener.context(), context -> new EventRun(feeds, object, context));
   }
 
   private void add(List<Value> event, Map<ContextInternal, EventRun> runs) {
     for (Value id : ((ListValue) event.get(0)).items()) {
-      add(byId.get(((IntValue) id).value()), event, runs);
+      LocalListener listener = byId.get(((IntValue) id).value());
+      if (listener == null || listener.isAbandoned()) {
+        abandoned.add(id);
+      } else {
+        add(listener, event, runs);
+      }
     }
   }
 
-  /** @param listener null if the client has forgotten it */
   private void add(LocalListener listener, List<Value> event, Map<ContextInternal, EventRun> runs) {
-    if (listener != null && event.get(1) instanceof StringValue method) {
+    if (event.get(1) instanceof StringValue method) {
       runOf(listener, runs).addEvent(listener, method.value(), ((ListValue) event.get(2)).items());
-    } else if (listener != null) {
+    } else {
       runOf(listener, runs).addNotice(listener, ListenerNotice.Kind.MISSED, "it was too slow, or the object has "
           + "restarted, or an event could not be sent");
     }
@@ -141,8 +151,12 @@ final class ListenerFeed {
       if (isHeld || each.passing > 0 || each.settledInPoll == polls) {
         each.stream = isHeld ? stream : each.stream;
         byId.put(each.id, each);
-        byKey.put(each.key, each);
-      } else if (!stream.equals(each.stream)) {
+        if (each.isAbandoned()) {
+          abandoned.add(Value.of(each.id));
+        } else {
+          byKey.put(each.key, each);
+        }
+      } else if (!stream.equals(each.stream) && !each.isAbandoned()) {
         runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, "its session has ended, or the object has "
             + "restarted without it");
       }
@@ -164,7 +178,8 @@ final class ListenerFeed {
     Map<ContextInternal, EventRun> runs = new LinkedHashMap<>();
     synchronized (feeds) {
       feeds.remove(object);
-      byId.values().forEach(each -> runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, why.getMessage()));
+      byId.values().stream().filter(each -> !each.isAbandoned())
+          .forEach(each -> runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, why.getMessage()));
     }
     if (!opened.tryFail(!(why instanceof NoSuchOperation) ? why : new NoSuchOperation("'" + object + "' takes no "
         + "listeners. Only a plain Java class in a host of version 0.8 or later does; upgrade the host, or share the "

@@ -39,8 +39,8 @@ final class ListenerFeeds {
       String root = ReferenceNames.rootOf(object);
       isNew = !byObject.containsKey(root);
       feed = byObject.computeIfAbsent(root, first -> new ListenerFeed(this, root));
-      passing = feed.pass(new LocalListener.Key(listener, type.getRawClass()),
-          key -> new LocalListener(key, ++lastId, ListenerType.of(type), context, scope));
+      passing = feed.pass(new LocalListener.Key(listener, type.getRawClass()), context,
+          key -> new LocalListener(key, ++lastId, ListenerType.of(type), scope));
     }
     if (isNew) {
       feed.poll();

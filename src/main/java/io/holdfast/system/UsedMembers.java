@@ -4,10 +4,17 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Reads from a class file which fields, methods and classes a class uses. Reflection cannot tell. */
@@ -26,7 +33,25 @@ public final class UsedMembers {
   private static final int METHOD_TYPE = 16;
   private static final int HEADER_BYTES = 8;
 
-  private record Uses(Set<String> members, List<String> classes) {
+  // The instructions from getstatic to invokeinterface name a member.
+  private static final int GET_STATIC = 0xb2;
+  private static final int INVOKE_INTERFACE = 0xb9;
+
+  /** Each by its place in the constant pool. */
+  private record Uses(Map<Integer, String> members, Map<Integer, String> classes, String[] texts) {
+  }
+
+  /**
+   * The body of one method.
+   *
+   * @param method its name and descriptor, joined
+   * @param members as in {@link #ofAllClasses}; it may list too many, because operands are not told from instructions
+   */
+  public record MethodBody(String method, Set<String> members, List<CatchClause> catches) {
+  }
+
+  /** The class of exceptions that is caught for the instructions in a range, which excludes its end. */
+  public record CatchClause(int from, int to, String exception) {
   }
 
   private UsedMembers() {
@@ -41,8 +66,8 @@ public final class UsedMembers {
 
   /** Returns texts such as {@code java/lang/String.charAt(I)C}; none for a class without a readable file. */
   public static Set<String> ofAllClasses(Class<?> type) {
-    try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      return file == null ? Set.of() : read(file.readAllBytes()).members();
+    try {
+      return new HashSet<>(read(fileOf(type)).members().values());
     } catch (IOException | IndexOutOfBoundsException unknownFormat) {
       return Set.of();
     }
@@ -50,11 +75,62 @@ public final class UsedMembers {
 
   /** Returns names such as {@code java/lang/String}, in the order of the file. */
   public static List<String> classesIn(byte[] classFile) throws IOException {
-    return read(classFile).classes();
+    return List.copyOf(read(new DataInputStream(new ByteArrayInputStream(classFile))).classes().values());
   }
 
-  private static Uses read(byte[] classFile) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile));
+  /** Returns none for a class without a readable file. */
+  public static List<MethodBody> byMethod(Class<?> type) {
+    try {
+      DataInputStream in = fileOf(type);
+      Uses pool = read(in);
+      in.skipNBytes(3 * Short.BYTES); // flags, class and superclass
+      in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // interfaces
+      bodies(in, pool); // the fields have the same layout
+      return bodies(in, pool);
+    } catch (IOException | IndexOutOfBoundsException unknownFormat) {
+      return List.of();
+    }
+  }
+
+  private static List<MethodBody> bodies(DataInputStream in, Uses pool) throws IOException {
+    List<MethodBody> all = new ArrayList<>();
+    for (int members = in.readUnsignedShort(); members > 0; members--) {
+      in.skipNBytes(Short.BYTES); // flags
+      String name = pool.texts[in.readUnsignedShort()] + pool.texts[in.readUnsignedShort()];
+      for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+        String attribute = pool.texts[in.readUnsignedShort()];
+        ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+        if (attribute.equals("Code")) {
+          all.add(body(name, content, pool));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static MethodBody body(String name, ByteBuffer code, Uses pool) {
+    int end = code.position(2 * Short.BYTES).getInt() + code.position(); // after the sizes of the stack and the frame
+    Set<String> members = IntStream.range(code.position(), end - Short.BYTES)
+        .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
+        .mapToObj(at -> pool.members.get((int) code.getChar(at + 1))).filter(Objects::nonNull)
+        .collect(Collectors.toSet());
+    List<CatchClause> catches = new ArrayList<>();
+    for (int left = code.position(end).getChar(); left > 0; left--) {
+      int from = code.getChar();
+      int to = code.getChar();
+      code.getChar(); // where the handler is
+      catches.add(new CatchClause(from, to, pool.classes.getOrDefault((int) code.getChar(), "").replace('/', '.')));
+    }
+    return new MethodBody(name, members, catches);
+  }
+
+  private static DataInputStream fileOf(Class<?> type) throws IOException {
+    try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+      return new DataInputStream(new ByteArrayInputStream(file == null ? new byte[0] : file.readAllBytes()));
+    }
+  }
+
+  private static Uses read(DataInputStream in) throws IOException {
     in.skipNBytes(HEADER_BYTES);
     int count = in.readUnsignedShort();
     String[] texts = new String[count];
@@ -84,8 +160,10 @@ public final class UsedMembers {
         classes.add(i);
       }
     }
-    return new Uses(members.stream().map(member -> texts[first[first[member]]] + "." + texts[first[second[member]]]
-        + texts[second[second[member]]]).collect(Collectors.toSet()),
-        classes.stream().map(each -> texts[first[each]]).toList());
+    Uses pool = new Uses(new HashMap<>(), new TreeMap<>(), texts);
+    members.forEach(each -> pool.members.put(each,
+        texts[first[first[each]]] + "." + texts[first[second[each]]] + texts[second[second[each]]]));
+    classes.forEach(each -> pool.classes.put(each, texts[first[each]]));
+    return pool;
   }
 }

@@ -8,8 +8,8 @@ public interface DictListening {
   Future<Void> close();
 
   /**
-   * Succeeds when this registration or its client is closed. Fails if it ends for another reason, for example with
-   * {@code ObjectGone}, or with {@code Failed} if a key or value does not fit the proxy's classes.
+   * Succeeds when this registration or its client is closed, or its verticle is undeployed. Fails otherwise, for
+   * example with {@code ObjectGone}, or with {@code Failed} if a key or value does not fit the proxy's classes.
    */
   Future<Void> ended();
 }

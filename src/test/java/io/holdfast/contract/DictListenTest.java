@@ -87,6 +87,13 @@ class DictListenTest extends ContractHost {
     return (DictValue) await(objects.call(name, "facts", arguments));
   }
 
+  @Test
+  void aListenerEndsWithItsVerticle() {
+    String verticle = await(vertx().deployVerticle(context -> orders.listen(heard::add).map(its -> listening = its)));
+    await(vertx().undeploy(verticle));
+    assertThat(listening.ended().succeeded()).isTrue();
+  }
+
   static Stream<String> kindsOfFacts() throws ClassNotFoundException {
     return Stream.of(Class.forName("io.holdfast.types.collection.DictFact").getPermittedSubclasses())
         .map(fact -> Names.snakeCase(fact.getSimpleName()));

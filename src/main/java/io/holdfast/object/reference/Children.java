@@ -122,7 +122,7 @@ final class Children {
 
   synchronized void endIdle(long sinceMs) {
     byId.values().stream().filter(each -> each.usedMs < sinceMs)
-        .filter(each -> each.listeners.stream().allMatch(listener -> listener.mailbox.hasEnded)).toList()
+        .filter(each -> each.listeners.stream().allMatch(listener -> listener.hasEnded())).toList()
         .forEach(each -> end(each.id));
   }
 

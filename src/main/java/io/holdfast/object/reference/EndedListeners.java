@@ -19,7 +19,7 @@ final class EndedListeners {
   private static final int WORTH_A_WARNING = 100;
 
   private final ReferenceOwner owner;
-  private List<Mailbox> unswept = new ArrayList<>();
+  private List<RemoteListener> unswept = new ArrayList<>();
   private boolean isPlanned;
   private boolean isStopped;
   private volatile boolean hasWarned;
@@ -30,7 +30,7 @@ final class EndedListeners {
     this.owner = owner;
   }
 
-  void add(Mailbox ended) {
+  void add(RemoteListener ended) {
     unswept.add(ended);
     plan(LEAST_PAUSE_MS);
   }
@@ -43,7 +43,7 @@ final class EndedListeners {
   }
 
   private void callSweep() {
-    List<Mailbox> these = unswept;
+    List<RemoteListener> these = unswept;
     unswept = new ArrayList<>();
     owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
       isPlanned = false;
@@ -58,9 +58,8 @@ final class EndedListeners {
     remaining = sweep.remaining().values().stream().mapToInt(Integer::intValue).sum();
     if (remaining >= WORTH_A_WARNING && !hasWarned) {
       hasWarned = true;
-      log.warn("'{}' keeps listeners whose clients have gone: {}. Keep listeners directly in a collection or map of "
-          + "the JDK, or remove those for which SharedVerticle.hasEnded is true", owner.reference().name(),
-          sweep.remaining());
+      log.warn("'{}' keeps listeners whose clients have gone: {}. Keep listeners directly in a Set, or remove those "
+          + "for which SharedVerticle.hasEnded is true", owner.reference().name(), sweep.remaining());
     }
   }
 

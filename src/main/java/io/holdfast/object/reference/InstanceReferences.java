@@ -26,6 +26,7 @@ import io.holdfast.object.ObjectOperations;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -130,8 +131,12 @@ public final class InstanceReferences {
       throw new BadArguments(ReferenceNames.EVENTS + " takes the stream and the next number from its last answer; "
           + "begin with \"\" and 0");
     }
-    listeners.mailboxOf(call).poll(call, stream, next.value(),
-        given.size() > 2 && Value.of(true).equals(given.value(2)));
+    PolledMailbox mailbox = listeners.mailboxOf(call);
+    if (given.size() > 3 && given.value(3) instanceof ListValue abandoned) {
+      abandoned.items().stream().filter(IntValue.class::isInstance)
+          .forEach(id -> listeners.abandon(mailbox, ((IntValue) id).value()));
+    }
+    mailbox.poll(call, stream, next.value(), given.size() > 2 && Value.of(true).equals(given.value(2)));
   }
 
   private boolean describes(Children.Child child, Call call) {
@@ -218,11 +223,17 @@ public final class InstanceReferences {
     });
   }
 
+  /** The instance or its child. */
+  Object targetOf(Call call) {
+    String id = ReferenceNames.childCalledBy(call.operation());
+    return id == null ? instance.get() : children.require(id).instance;
+  }
+
   /** The call is about to run. Returns the object that has its method. */
   public Object begin(Call call, OperationModel operation) {
     listeners.callBegins();
     String id = ReferenceNames.childCalledBy(call.operation());
-    Object target = id == null ? instance.get() : children.require(id).instance;
+    Object target = targetOf(call);
     if (operation.plain().returnsReference() && !operation.plain().shape().mayBeItself()) {
       children.requireRoom(ClientId.of(call.caller().session()));
     }

@@ -53,7 +53,8 @@ final class InstanceScope extends ReferenceScope {
       throw new IllegalArgumentException("but one function cannot stand for the methods "
           + String.join(", ", ListenerType.of(type).methods()) + "; pass an object that has them");
     }
-    RemoteListener listener = of.listeners.passedBy(call, reference);
+    RemoteListener listener = of.listeners.passedBy(call, reference,
+        ListenerUsage.holdsWeakly(of.targetOf(call).getClass()));
     of.children.passed(ReferenceNames.childCalledBy(call.operation()), listener);
     return listener.as(type);
   }

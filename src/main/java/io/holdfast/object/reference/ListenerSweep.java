@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EventListener;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -18,7 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.swing.event.EventListenerList;
 
 /**
  * One search that removes ended listeners from the collections of an instance. A client that was killed cannot call
@@ -29,8 +33,7 @@ final class ListenerSweep {
   private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
     @Override
     protected List<Field> computeValue(Class<?> type) {
-      return Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
-          .flatMap(each -> Stream.of(each.getDeclaredFields()))
+      return ListenerUsage.ownClassesOf(type).flatMap(each -> Stream.of(each.getDeclaredFields()))
           .filter(each -> !Modifier.isStatic(each.getModifiers()) && !each.getType().isPrimitive()
               && each.trySetAccessible()).toList();
     }
@@ -41,6 +44,7 @@ final class ListenerSweep {
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Found> left = new ArrayDeque<>();
   private final Map<String, Integer> remaining = new TreeMap<>();
+  private final Map<List<Object>, ListenerUsage> usages = new HashMap<>(); // by class and field
   private int visits;
 
   /** @param holder has the field that leads to the object; both are null for the instance itself */
@@ -94,21 +98,39 @@ final class ListenerSweep {
     } else if (Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
         .anyMatch(each -> each.getName().equals(PropertyChanges.SUPPORT))) {
       PropertyChanges.removeIf(object, RemoteListener::hasEnded);
+    } else if (type.getName().equals("javax.swing.event.EventListenerList")) {
+      cleanSwingList(object);
     } else if (!RemoteTypes.isOfJdk(type)) {
       if (found.holder == null || isOwn.computeIfAbsent(type,
           first -> ownPackages.contains(vendorOf(type)) && !Dependencies.include(type))) {
         FIELDS.get(type).forEach(field -> meet(valueOf(field, object), object, field));
       }
     } else if (object instanceof Map<?, ?> map) {
-      clean(map.keySet(), found);
-      clean(map.values(), found);
+      clean(map.keySet(), found, () -> allows(found, usage -> usage.allowsMissingEntry("keySet")));
+      clean(map.values(), found, () -> allows(found, usage -> usage.allowsMissingEntry("values")));
     } else if (object instanceof Collection<?> items) {
-      clean(items, found);
+      clean(items, found,
+          () -> !(items instanceof List) || allows(found, ListenerUsage::allowsShift) && !hasParallelList(found));
     }
   }
 
-  private void clean(Collection<?> items, Found found) {
-    if (items.stream().limit(MOST_VISITS).anyMatch(RemoteListener::hasEnded) && !hasParallelList(found)) {
+  @SuppressWarnings("unchecked") // the array has each listener after its interface
+  private static void cleanSwingList(Object list) {
+    Object[] pairs = ((EventListenerList) list).getListenerList();
+    for (int i = 0; i < pairs.length; i += 2) {
+      if (RemoteListener.hasEnded(pairs[i + 1])) {
+        ((EventListenerList) list).remove((Class<EventListener>) pairs[i], (EventListener) pairs[i + 1]);
+      }
+    }
+  }
+
+  private boolean allows(Found found, Predicate<ListenerUsage> removal) {
+    return found.field != null && removal.test(usages.computeIfAbsent(List.of(found.holder.getClass(), found.field),
+        first -> new ListenerUsage(found.holder.getClass(), found.field)));
+  }
+
+  private void clean(Collection<?> items, Found found, BooleanSupplier mayRemove) {
+    if (items.stream().limit(MOST_VISITS).anyMatch(RemoteListener::hasEnded) && mayRemove.getAsBoolean()) {
       synchronized (found.holder == null ? found.object : found.holder) { // a class with threads uses one of the two
         synchronized (found.object) {
           removeFrom(items);

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -48,7 +49,7 @@ final class ListenerTable {
   long durableBelow;
   boolean continuesElsewhere;
   private final ReferenceScope ofEvents;
-  private final Consumer<Mailbox> sweep;
+  private final Consumer<RemoteListener> sweep;
   private final Map<String, Mailbox> mailboxes = new LinkedHashMap<>();
   private Set<Mailbox> withNews = new LinkedHashSet<>();
   private long nextNumber;
@@ -60,8 +61,8 @@ final class ListenerTable {
   private boolean hasWarned;
   private boolean isOver;
 
-  /** @param sweep gets each mailbox that has ended with listeners, on the object's context */
-  ListenerTable(ReferenceOwner owner, ReferenceScope ofEvents, Consumer<Mailbox> sweep) {
+  /** @param sweep gets each listener that has ended, on the object's context */
+  ListenerTable(ReferenceOwner owner, ReferenceScope ofEvents, Consumer<RemoteListener> sweep) {
     this.owner = owner;
     this.ofEvents = ofEvents;
     this.sweep = sweep;
@@ -70,7 +71,7 @@ final class ListenerTable {
   // ---------------------------------------------------------------- listeners come
 
   /** The listener that is an argument of this call. */
-  synchronized RemoteListener passedBy(Call call, RefValue reference) {
+  synchronized RemoteListener passedBy(Call call, RefValue reference, boolean mayBeHeldWeakly) {
     String session = call.sender() instanceof Sender.Client ? call.caller().session() : null;
     RemoteListener listener;
     if (ReferenceNames.isListener(reference)) {
@@ -86,6 +87,7 @@ final class ListenerTable {
     Mailbox.Registration known = listener.mailbox.registered.get(listener.id.value());
     known.additions = Math.max(0, known.additions
         + (REMOVES.matcher(ReferenceNames.methodOf(call.operation())).matches() ? -1 : 1));
+    known.kept = known.additions > 0 && (mayBeHeldWeakly || known.kept != null) ? listener : null;
     return listener;
   }
 
@@ -180,7 +182,7 @@ final class ListenerTable {
 
   /** Never throws and never waits, because the user's code is calling. */
   void emit(RemoteListener listener, ListenerType.ListenerMethod event, Object[] arguments) {
-    if (listener.mailbox.hasEnded) {
+    if (listener.hasEnded()) {
       return;
     }
     try {
@@ -297,6 +299,17 @@ final class ListenerTable {
     pruneAt = count + Math.max(FEWEST_TO_PRUNE, Math.max(count, mailboxes.size()) / 4);
   }
 
+  /** Ends a listener that its client no longer runs. On the object's context. */
+  synchronized void abandon(Mailbox mailbox, long id) {
+    Mailbox.Registration known = mailbox.registered.remove(id);
+    RemoteListener listener = known == null ? null : known.get();
+    count -= known == null ? 0 : 1;
+    if (listener != null) {
+      listener.isAbandoned = true;
+      sweep.accept(listener);
+    }
+  }
+
   private synchronized boolean remove(Mailbox mailbox) {
     if (!mailboxes.remove(mailbox.key, mailbox)) {
       return false;
@@ -314,9 +327,7 @@ final class ListenerTable {
   void end(Mailbox mailbox, HoldfastException why) {
     if (remove(mailbox)) {
       mailbox.ended(why);
-      if (!mailbox.registered.isEmpty() && !isOver) {
-        sweep.accept(mailbox);
-      }
+      mailbox.registered.values().stream().map(Mailbox.Registration::get).filter(Objects::nonNull).forEach(sweep);
       mailbox.registered = Map.of(); // the instance may keep one of them for long
     }
   }

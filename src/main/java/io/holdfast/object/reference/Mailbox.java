@@ -23,8 +23,6 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   final ReferenceOwner owner;
   final String key;
   volatile boolean hasEnded;
-  /** Whether its listeners were removed from the instance's collections after its end. */
-  volatile boolean isSwept;
   String session; // null unless it ends with one
   long bytes;
   Map<Long, Registration> registered = new LinkedHashMap<>();
@@ -56,8 +54,10 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
 
   /** A listener that the instance may still have. */
   static final class Registration extends WeakReference<RemoteListener> {
-    /** How often it seems to be added. Only {@code describe} relies on this. */
+    /** How often it seems to be added. */
     int additions;
+    /** The listener itself while it is added to a class that may hold it weakly. */
+    RemoteListener kept;
 
     Registration(RemoteListener listener) {
       super(listener);

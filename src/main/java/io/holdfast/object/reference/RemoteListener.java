@@ -1,7 +1,9 @@
 package io.holdfast.object.reference;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
@@ -12,6 +14,8 @@ import io.vertx.core.Future;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** A listener of a client, or a queue or object that listens, as the user's class has it. Thread-safe. */
 final class RemoteListener {
@@ -20,6 +24,10 @@ final class RemoteListener {
 
   final Mailbox mailbox;
   final IntValue id;
+  /** Whether its client has given it up, though the session continues. */
+  volatile boolean isAbandoned;
+  /** Whether the instance's collections were searched for it after its end. */
+  volatile boolean isSwept;
   private final RefValue stored;
   private final List<Stub> stubs = new ArrayList<>(1); // guarded by this
 
@@ -36,7 +44,11 @@ final class RemoteListener {
 
   static boolean hasEnded(Object proxy) {
     RemoteListener listener = behind(proxy);
-    return listener != null && listener.mailbox.hasEnded;
+    return listener != null && listener.hasEnded();
+  }
+
+  boolean hasEnded() {
+    return isAbandoned || mailbox.hasEnded;
   }
 
   /** Always the same object for an interface, because some classes remove a listener by its identity. */
@@ -68,7 +80,7 @@ final class RemoteListener {
 
     @Override
     public RefValue knownReference() {
-      return mailbox.hasEnded ? ENDED : stored;
+      return hasEnded() ? ENDED : stored;
     }
 
     @Override
@@ -88,11 +100,25 @@ final class RemoteListener {
           case "hashCode" -> stored.name().hashCode();
           default -> "listener " + stored.name();
         };
-      } else if (mailbox.isSwept && RmiErrors.areDeclaredBy(method)) { // such a class forgets it by itself
-        throw RmiErrors.of(new ObjectGone("this listener has ended with its client; remove it"), method);
+      } else if (isSwept && RmiErrors.areDeclaredBy(method)) {
+        throwIfCaught(method);
       }
       mailbox.listeners.emit(listener(), event, arguments);
       return method.getReturnType() == void.class ? null : Future.succeededFuture();
+    }
+
+    /** A class that catches the exception forgets the listener by itself. Any other would fail. */
+    private void throwIfCaught(Method method) throws Throwable {
+      Set<String> caught = ListenerUsage.caughtAround(proxy);
+      String why = "this listener has ended with its client; remove it";
+      for (HoldfastException cause : List.of(new ObjectGone(why), new Unavailable(why))) {
+        Throwable thrown = RmiErrors.of(cause, method);
+        // Not Throwable, which a try with resources catches too.
+        if (Stream.<Class<?>>iterate(thrown.getClass(), each -> each != Throwable.class, Class::getSuperclass)
+            .anyMatch(each -> caught.contains(each.getName()))) {
+          throw thrown;
+        }
+      }
     }
   }
 }

@@ -15,7 +15,6 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Wait;
@@ -32,19 +31,12 @@ import java.beans.IndexedPropertyChangeEvent;
 import java.beans.PropertyChangeListener;
 import java.beans.PropertyChangeSupport;
 import java.lang.ref.WeakReference;
-import java.rmi.Remote;
-import java.rmi.RemoteException;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Vector;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -338,60 +330,57 @@ class ListenersTest extends WithHost {
     until("the listener is removed", () -> call(support, "has_listeners", "row").equals(false));
   }
 
-  public interface Guest extends Remote {
-    void hear(String text) throws RemoteException;
-  }
-
-  public interface Entrance extends Remote {
-    void enter(Guest guest) throws RemoteException;
-  }
-
-  /** Keeps each listener in all the usual ways. */
-  public static class Hall implements Entrance {
-    record Seat(Guest guest) {
-    }
-
-    private final Set<Guest> set = new CopyOnWriteArraySet<>();
-    private final Map<Guest, String> keys = new IdentityHashMap<>();
-    private final Map<String, Guest> values = new ConcurrentHashMap<>();
-    private final Map<String, Set<Guest>> topics = Map.of("all", new HashSet<>());
-    private final List<Seat> seats = new Vector<>();
-    private final List<Guest> besideSeats = new ArrayList<>();
-
-    @Override
-    public void enter(Guest guest) {
-      Stream.of(set, topics.get("all"), besideSeats).forEach(each -> each.add(guest));
-      keys.put(guest, "");
-      values.put("guest " + seats.size(), guest);
-      seats.add(new Seat(guest));
-    }
-
-    public List<Integer> sizes() {
-      return Stream.of(set, keys.keySet(), values.values(), topics.get("all"), seats, besideSeats)
-          .map(Collection::size).toList();
-    }
-
-    public List<Boolean> reached() {
-      return seats.stream().map(seat -> {
-        try {
-          seat.guest.hear("hello");
-          return true;
-        } catch (RemoteException gone) {
-          return !SharedVerticle.hasEnded(seat.guest);
-        }
-      }).toList();
-    }
+  private String deploy(Supplier<Future<?>> start) {
+    return await(vertx().deployVerticle(context -> start.get()));
   }
 
   @Test
-  void anEndedListenerLeavesCollectionsAndElsewhereThrowsWhatItDeclares() throws RemoteException {
-    String hall = share(new Hall());
-    client.blocking().<Entrance>remote(Entrance.class, hall).enter(heard::add);
-    objects.blocking().<Entrance>remote(Entrance.class, hall).enter(heard::add);
-    await(client.close());
-    until("the first guest has ended", () -> call(hall, "reached").equals(List.of(false, true)));
-    assertThat(call(hall, "sizes")).isEqualTo(List.of(1L, 1L, 1L, 1L, 2L, 2L));
-    assertThat(detail(hall, "ended_listeners")).isEqualTo(2L);
+  void aListenerEndsWithTheLastVerticleThatHasPassedIt() {
+    Consumer<String> listener = text -> heard.add(Vertx.currentContext().deploymentID());
+    String first = deploy(() -> feed.addListener(listener));
+    String second = deploy(() -> feed.removeListener(listener).compose(removed -> feed.addListener(listener)));
+    await(vertx().undeploy(first));
+    feed.publish("a");
+    heard.expect(second);
+
+    await(vertx().undeploy(second));
+    String third = deploy(() -> feed.addListener(listener));
+    feed.publish("b");
+    heard.expect(third);
+    until("only the third has a listener", () -> await(feed.count()) == 1);
+
+    await(vertx().undeploy(third));
+    feed.publish("c");
+    until("the object has no listener", () -> await(feed.count()) == 0);
+    feed.addListener(heard::add);
+    feed.publish("nothing came twice");
+    heard.expect("nothing came twice");
+  }
+
+  @Test
+  void aVerticleWithItsOwnClientLeavesNoListener() {
+    await(vertx().undeploy(deploy(() -> SharedObjects.connect(vertx())
+        .compose(own -> own.existing(Feed.class, name).addListener(heard::add)))));
+    feed.publish("unheard");
+    until("the object has no listener", () -> await(feed.count()) == 0);
+  }
+
+  @Test
+  void aClassThatHoldsItsListenersWeaklyKeepsThem() {
+    Feed weak = client.existing(Feed.class, share(new Object() {
+      private final Set<Consumer<String>> listeners = Collections.newSetFromMap(new WeakHashMap<>());
+
+      public void addListener(Consumer<String> listener) {
+        listeners.add(listener);
+      }
+
+      public int count() {
+        System.gc();
+        return new ArrayList<>(listeners).size();
+      }
+    }));
+    await(weak.addListener(heard::add));
+    assertThat(await(weak.count())).isOne();
   }
 
   @Test
