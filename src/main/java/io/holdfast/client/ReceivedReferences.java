@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
-import io.holdfast.model.reference.PropertyChanges;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.RefValue;
@@ -28,10 +27,12 @@ final class ReceivedReferences extends ReferenceScope {
   }
 
   @Override
+  public Object eventSource() {
+    return source;
+  }
+
+  @Override
   public Object resolve(RefValue reference, JavaType type) {
-    if (reference == PropertyChanges.SOURCE) {
-      return source;
-    }
     Class<?> raw = type.getRawClass();
     boolean isView = RemoteTypes.isView(raw) && !RemoteTypes.isOfRmi(raw)
         && (!blocks || RemoteTypes.returnsFutures(raw));

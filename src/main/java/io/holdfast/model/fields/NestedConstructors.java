@@ -5,6 +5,7 @@ import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.system.BareConstructors;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -34,10 +35,8 @@ final class NestedConstructors {
   private static final ClassValue<Constructor<?>> BARE = new ClassValue<>() {
     @Override
     protected Constructor<?> computeValue(Class<?> type) {
-      try { // by name, because the compiler warns of every use of this class
-        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
-        return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-            .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
+      try {
+        return BareConstructors.of(type, Object.class.getConstructor());
       } catch (ReflectiveOperationException e) {
         throw new UnfitField("needs the module jdk.unsupported to be restored; add it to the Java runtime");
       }

@@ -9,9 +9,11 @@ import io.holdfast.model.plain.Signatures;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EventObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,9 +76,12 @@ public final class ListenerType {
       String name = isOverloaded ? Signatures.of(method) : Names.snakeCase(method.getName());
       method.trySetAccessible();
       try {
+        if (Stream.of(method.getExceptionTypes()).anyMatch(each -> each.getName().equals(PropertyChanges.VETO))) {
+          throw new IllegalArgumentException("a listener cannot veto, because the object does not wait for it; check "
+              + "the value in the object");
+        }
         byMethod.put(method, new ListenerMethod(new StringValue(name), method, types.stream()
-            .map(each -> each.getRawClass().getName().equals(PropertyChanges.EVENT) ? PropertyChanges.events()
-                : conversions.of(each)).toList()));
+            .map(each -> conversionOf(each, conversions)).toList()));
         byName.put(name, byMethod.get(method));
       } catch (IllegalArgumentException e) {
         if (!method.isDefault()) {
@@ -87,6 +92,16 @@ public final class ListenerType {
     }
     takesFunction = byName.size() == 1
         || byName.values().stream().filter(each -> !each.method.isDefault()).count() == 1;
+  }
+
+  private static Conversion conversionOf(JavaType argument, Conversions conversions) {
+    if (argument.hasRawClass(AsyncResult.class)) {
+      throw new IllegalArgumentException("a listener takes no AsyncResult; let the method return a Future");
+    } else if (argument.getRawClass().getName().equals(PropertyChanges.EVENT)) {
+      return PropertyChanges.events();
+    }
+    return argument.isTypeOrSubTypeOf(EventObject.class) ? new EventObjectConversion(argument, conversions)
+        : conversions.of(argument);
   }
 
   private static List<JavaType> typesOf(JavaType owner, Method method) {

@@ -1,11 +1,12 @@
 package io.holdfast.model.reference;
 
-import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
-import io.holdfast.value.RefValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.beans.IndexedPropertyChangeEvent;
 import java.beans.PropertyChangeEvent;
@@ -17,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -30,8 +31,21 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PropertyChanges {
   public static final String EVENT = "java.beans.PropertyChangeEvent";
   public static final String SUPPORT = "java.beans.PropertyChangeSupport";
-  /** The source of an event is the shared object, which a client's scope resolves to its proxy. */
-  public static final RefValue SOURCE = new RefValue("$source", "", 0);
+  static final String VETO = "java.beans.PropertyVetoException";
+  /** The host chooses the class, so a client makes only enums, records and the scalars of the JDK. */
+  private static final ClassValue<Optional<Conversion>> AS_ITSELF = new ClassValue<>() {
+    @Override
+    protected Optional<Conversion> computeValue(Class<?> type) {
+      boolean isData = type.isEnum() || type.isRecord()
+          || RemoteTypes.isOfJdk(type) && Comparable.class.isAssignableFrom(type) && type != String.class;
+      try {
+        return !isData ? Optional.empty()
+            : Optional.of(new Conversions(Conversions.TypeUse.ANY).of(type, TypeBindings.emptyBindings()));
+      } catch (IllegalArgumentException unreadable) {
+        return Optional.empty();
+      }
+    }
+  };
 
   private PropertyChanges() {
   }
@@ -42,29 +56,45 @@ public final class PropertyChanges {
   }
 
   private static Value write(PropertyChangeEvent event) {
-    Object sample = event.getNewValue() != null ? event.getNewValue() : event.getOldValue();
-    Map<Value, Value> parts = new LinkedHashMap<>(DictValue.of(
-        "property_name", JavaValues.toValue(event.getPropertyName()),
-        "old_value", JavaValues.toValue(event.getOldValue()),
-        "new_value", JavaValues.toValue(event.getNewValue())).entries());
+    Map<Value, Value> parts = new LinkedHashMap<>();
+    parts.put(Value.of("property_name"), JavaValues.toValue(event.getPropertyName()));
+    write(parts, "old", event.getOldValue());
+    write(parts, "new", event.getNewValue());
     if (event instanceof IndexedPropertyChangeEvent indexed) {
       parts.put(Value.of("index"), Value.of(indexed.getIndex()));
-    }
-    if (sample instanceof Integer) { // listeners cast what firePropertyChange(String, int, int) has boxed
-      parts.put(Value.of("is_int"), Value.of(true));
     }
     return new DictValue(parts);
   }
 
+  /** Listeners cast the values, whose declared type is only {@code Object}. */
+  private static void write(Map<Value, Value> parts, String which, Object value) {
+    parts.put(Value.of(which + "_value"), JavaValues.toValue(value));
+    Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass()
+        : value == null ? null : value.getClass();
+    if (type != null && AS_ITSELF.get(type).isPresent()) {
+      parts.put(Value.of(which + "_class"), Value.of(type.getName()));
+    }
+  }
+
   private static Object read(DictValue parts) {
-    Function<String, Object> part = name -> parts.get(name) instanceof IntValue number && parts.get("is_int") != null
-        && number.value() == (int) number.value() ? (Object) (int) number.value()
-        : JavaValues.toJava(Objects.requireNonNullElse(parts.get(name), Value.none()));
-    Object source = ReferenceScope.current().resolve(SOURCE, TypeFactory.unknownType());
-    String name = (String) part.apply("property_name");
-    return parts.get("index") instanceof IntValue index ? new IndexedPropertyChangeEvent(source, name,
-        part.apply("old_value"), part.apply("new_value"), (int) index.value())
-        : new PropertyChangeEvent(source, name, part.apply("old_value"), part.apply("new_value"));
+    Object source = ReferenceScope.current().eventSource();
+    String name = parts.get("property_name") instanceof StringValue text ? text.value() : null;
+    Object before = read(parts, "old", source.getClass().getClassLoader());
+    Object after = read(parts, "new", source.getClass().getClassLoader());
+    return parts.get("index") instanceof IntValue index
+        ? new IndexedPropertyChangeEvent(source, name, before, after, (int) index.value())
+        : new PropertyChangeEvent(source, name, before, after);
+  }
+
+  private static Object read(DictValue parts, String which, ClassLoader loader) {
+    Value value = Objects.requireNonNullElse(parts.get(which + "_value"), Value.none());
+    try {
+      Optional<Conversion> exact = parts.get(which + "_class") instanceof StringValue name
+          ? AS_ITSELF.get(Class.forName(name.value(), false, loader)) : Optional.empty();
+      return exact.isPresent() ? exact.get().toJava(value) : JavaValues.toJava(value);
+    } catch (ClassNotFoundException onlyAtTheHost) {
+      return JavaValues.toJava(value);
+    }
   }
 
   /** Returns the source of a {@code PropertyChangeSupport}, and then each listener after its property or null. */

@@ -1,10 +1,14 @@
 package io.holdfast.model.reference;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.EventListener;
 import java.util.function.Function;
@@ -29,6 +33,7 @@ public final class ReferenceForms {
       if (!RemoteTypes.isListener(type.getRawClass()) || callsBackAtOnce(owner, method, type)) {
         return MethodForm.conversionOf(parameter, arguments, variables);
       }
+      type = withLowerBounds(type, parameter.getParameterizedType(), each -> MethodForm.resolve(owner, method, each));
       try {
         ListenerType.of(type);
       } catch (IllegalArgumentException e) {
@@ -36,6 +41,14 @@ public final class ReferenceForms {
       }
       return new ProxyConversion(type, true, null);
     }, results);
+  }
+
+  /** A {@code Consumer<? super Order>} gets orders, but Jackson resolves that wildcard to {@code Object}. */
+  private static JavaType withLowerBounds(JavaType listener, Type declared, Function<Type, JavaType> resolve) {
+    return !(declared instanceof ParameterizedType generic) ? listener : TypeFactory.defaultInstance()
+        .constructParametricType(listener.getRawClass(), Stream.of(generic.getActualTypeArguments())
+            .map(each -> each instanceof WildcardType any && any.getLowerBounds().length > 0
+                ? any.getLowerBounds()[0] : each).map(resolve).toArray(JavaType[]::new));
   }
 
   /** The JDK's {@code forEach} and {@code ifPresent} promise that their function has run when they return. */

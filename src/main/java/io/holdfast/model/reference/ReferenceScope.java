@@ -42,6 +42,11 @@ public class ReferenceScope {
     return new Unbound(reference, type).proxyOf(type.getRawClass());
   }
 
+  /** The proxy to which the listener of the present event was passed; null outside a client's listener. */
+  public Object eventSource() {
+    return null;
+  }
+
   /** Returns null if the proxy has to be treated as a local object. */
   public RefValue referenceOf(ReferenceHandler proxy) {
     return proxy.knownReference();
