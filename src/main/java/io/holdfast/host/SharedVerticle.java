@@ -169,7 +169,7 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Whether this is a listener that a shared object has been given, and whose client has gone. The host removes such a
-   * listener from the collections and maps in the object's fields. Use this if you keep it in any other way.
+   * listener from most collections in the object's fields. Use this where it stays (docs/references.md).
    */
   public static boolean hasEnded(Object listener) {
     return InstanceReferences.hasEnded(listener);
