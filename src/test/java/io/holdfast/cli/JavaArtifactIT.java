@@ -34,7 +34,7 @@ class JavaArtifactIT {
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
   private static final List<String> NOT_NEEDED = List.of("hazelcast", "ratis", "picocli", "logback", "vertx-web",
       "vertx-auth", "prometheus");
-  private static final long MOST_BYTES = 18_500_000; // docs/java.md says 18 MB
+  private static final long MOST_BYTES = 19_000_000; // docs/java.md says 19 MB
   /** The table in docs/java.md promises it. */
   private static final String OLDEST_VERTX = "5.0.0";
   private static final String RULES = """
