@@ -1,7 +1,6 @@
 package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -12,15 +11,11 @@ import io.holdfast.object.reference.ReferenceHost;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /** Lets the plain objects of a host use references. Their proxies share one client, which opens with the first. */
 final class HostReferences implements ReferenceHost {
   private static final long CALL_MS = 30_000;
-  private static final Optional<ProxySource> SOURCE =
-      ServiceLoader.load(ProxySource.class, ProxySource.class.getClassLoader()).findFirst();
 
   private final Host host;
   private final Supplier<String> ids;
@@ -38,8 +33,12 @@ final class HostReferences implements ReferenceHost {
 
   private synchronized ReferenceScope client() {
     if (client == null) {
-      client = SOURCE.orElseThrow(() -> new Unavailable("this host cannot make proxies, because its jar lacks "
-          + "Holdfast's META-INF/services; keep those files when you merge jars")).connect(host);
+      try { // a ServiceLoader would search the class path on an event loop
+        client = Class.forName("io.holdfast.client.HostProxies").asSubclass(ProxySource.class).getConstructor()
+            .newInstance().connect(host);
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("this host cannot make proxies; keep io.holdfast.client in its jar", e);
+      }
     }
     return client;
   }

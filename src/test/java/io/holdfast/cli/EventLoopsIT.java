@@ -23,6 +23,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.Remote;
+import java.rmi.RemoteException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,6 +87,33 @@ class EventLoopsIT {
     }
   }
 
+  public interface Guest extends Remote {
+    void hear() throws RemoteException;
+  }
+
+  public interface Door {
+    Future<Void> enter(Guest guest);
+  }
+
+  /** The host reads its class file when a listener comes, when that ends, and when it is called afterwards. */
+  public static class Party {
+    private final List<Guest> guests = new ArrayList<>();
+
+    public Future<Void> enter(Guest guest) {
+      guests.add(guest);
+      return Future.succeededFuture();
+    }
+
+    public boolean reachesFirst() {
+      try {
+        guests.get(0).hear();
+        return true;
+      } catch (RemoteException gone) {
+        return false;
+      }
+    }
+  }
+
   @ReleaseTest
   @BeforeEach
   void keepQueuesAndActorsOnDisk() throws Exception {
@@ -141,7 +170,12 @@ class EventLoopsIT {
       use(host);
       reports.addAll(reportsOf(host.stop()));
     }
-    try (TestHost host = start("--actors", CarelessActor.class.getName())) {
+    try (TestHost host = start("--actors", CarelessActor.class.getName(), "--deploy",
+        "party=" + Party.class.getName())) {
+      SharedObjects guest = host.connect(vertx);
+      await(guest.existing(Door.class, "party").enter(() -> { }));
+      await(guest.close());
+      until("the listener has ended", () -> host.call("party", "reaches_first").contains("false"));
       readFromDisk(host);
       host.call("careless/one", "block");
       reports.addAll(reportsOf(host.stop()));

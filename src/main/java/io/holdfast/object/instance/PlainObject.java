@@ -237,9 +237,9 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected void prepare(Call call) {
-    Future<?> room = references == null ? null : references.makeRoomFor(call);
-    if (room != null) {
-      throw holdUntil(room);
+    Future<?> ready = references == null ? null : references.prepare(call);
+    if (ready != null) {
+      throw holdUntil(ready);
     }
   }
 

@@ -23,6 +23,7 @@ final class EndedListeners {
   private boolean isPlanned;
   private boolean isStopped;
   private volatile boolean hasWarned;
+  private volatile boolean wasComplete;
   private volatile int visits;
   private volatile int remaining;
 
@@ -47,16 +48,17 @@ final class EndedListeners {
     unswept = new ArrayList<>();
     owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
       isPlanned = false;
-      these.forEach(done.succeeded() ? each -> each.isSwept = true : unswept::add);
+      these.forEach(done.succeeded() && wasComplete ? each -> each.isSwept = true : unswept::add);
       plan(done.succeeded() ? LEAST_PAUSE_MS : RETRY_MS);
     }));
   }
 
-  void sweep(List<Object> roots) {
-    ListenerSweep sweep = new ListenerSweep(roots);
+  void sweep(List<Object> roots, ListenerUsage code) {
+    ListenerSweep sweep = new ListenerSweep(roots, code);
+    wasComplete = sweep.isComplete();
     visits = sweep.visits();
     remaining = sweep.remaining().values().stream().mapToInt(Integer::intValue).sum();
-    if (remaining >= WORTH_A_WARNING && !hasWarned) {
+    if (wasComplete && remaining >= WORTH_A_WARNING && !hasWarned) {
       hasWarned = true;
       log.warn("'{}' keeps listeners whose clients have gone: {}. Keep listeners directly in a Set, or remove those "
           + "for which SharedVerticle.hasEnded is true", owner.reference().name(), sweep.remaining());

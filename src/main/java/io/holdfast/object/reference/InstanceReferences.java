@@ -197,18 +197,26 @@ public final class InstanceReferences {
     return model.children().modelOf(CHORES).operation(name);
   }
 
-  /**
-   * Only a garbage collection shows which listeners the instance has let go of, so one runs before a call is refused
-   * for their number. Returns null unless the call has to wait for it.
-   */
-  public Future<?> makeRoomFor(Call call) {
+  /** Gets ready for the listeners that a call may pass. Returns null unless the call has to wait for that. */
+  public Future<?> prepare(Call call) {
     Arguments given = call.arguments();
     int passed = 0;
     for (int i = 0; i < given.size(); i++) {
       passed += given.value(i) instanceof RefValue ? 1 : 0;
     }
-    String session = call.caller().session();
-    if (passed == 0 || listeners.room(session) >= passed || owner.host().clock().nowMs() < nextCollectionMs) {
+    if (passed == 0) {
+      return null;
+    }
+    String id = ReferenceNames.childCalledBy(call.operation());
+    Children.Child child = id == null ? null : children.find(id);
+    Object target = child == null ? instance.get() : child.instance;
+    Future<?> read = target == null ? Future.succeededFuture() : listeners.usage.read(target.getClass());
+    return read.isComplete() ? makeRoom(call.caller().session(), passed) : read;
+  }
+
+  /** Only a garbage collection shows which listeners the instance has let go of, so one runs before a refusal. */
+  private Future<?> makeRoom(String session, int passed) {
+    if (listeners.room(session) >= passed || owner.host().clock().nowMs() < nextCollectionMs) {
       return null;
     }
     long enough = Math.max(passed, ListenerTable.MOST_OF_CLIENT / 10);
@@ -240,7 +248,7 @@ public final class InstanceReferences {
     return operation.method().getDeclaringClass() != ReferenceChores.class ? target : new ReferenceChores() {
       @Override
       public void removeEndedListeners() {
-        ended.sweep(Stream.concat(Stream.of(target), children.instances().stream()).toList());
+        ended.sweep(Stream.concat(Stream.of(target), children.instances().stream()).toList(), listeners.usage);
       }
 
       @Override

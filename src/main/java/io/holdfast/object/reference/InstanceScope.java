@@ -54,7 +54,7 @@ final class InstanceScope extends ReferenceScope {
           + String.join(", ", ListenerType.of(type).methods()) + "; pass an object that has them");
     }
     RemoteListener listener = of.listeners.passedBy(call, reference,
-        ListenerUsage.holdsWeakly(of.targetOf(call).getClass()));
+        of.listeners.usage.holdsWeakly(of.targetOf(call).getClass()));
     of.children.passed(ReferenceNames.childCalledBy(call.operation()), listener);
     return listener.as(type);
   }

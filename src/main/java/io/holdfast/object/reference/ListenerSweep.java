@@ -44,15 +44,18 @@ final class ListenerSweep {
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Found> left = new ArrayDeque<>();
   private final Map<String, Integer> remaining = new TreeMap<>();
-  private final Map<List<Object>, ListenerUsage> usages = new HashMap<>(); // by class and field
+  private final Map<List<Object>, ListenerUsage.FieldUsage> usages = new HashMap<>(); // by class and field
+  private final ListenerUsage code;
   private int visits;
+  private boolean isComplete = true;
 
   /** @param holder has the field that leads to the object; both are null for the instance itself */
   private record Found(Object object, Object holder, Field field) {
   }
 
   /** @param roots the instance and its children */
-  ListenerSweep(List<Object> roots) {
+  ListenerSweep(List<Object> roots, ListenerUsage code) {
+    this.code = code;
     roots.forEach(each -> ownPackages.add(vendorOf(each.getClass())));
     roots.forEach(each -> meet(each, null, null));
     for (Found next = left.poll(); next != null && visits < MOST_VISITS; next = left.poll()) {
@@ -67,6 +70,11 @@ final class ListenerSweep {
   /** How many ended listeners could not be removed, by their fields. */
   Map<String, Integer> remaining() {
     return remaining;
+  }
+
+  /** False if it has met a class that was not read yet. */
+  boolean isComplete() {
+    return isComplete;
   }
 
   int visits() {
@@ -110,7 +118,7 @@ final class ListenerSweep {
       clean(map.values(), found, () -> allows(found, usage -> usage.allowsMissingEntry("values")));
     } else if (object instanceof Collection<?> items) {
       clean(items, found,
-          () -> !(items instanceof List) || allows(found, ListenerUsage::allowsShift) && !hasParallelList(found));
+          () -> !(items instanceof List) || allows(found, usage -> usage.allowsShift()) && !hasParallelList(found));
     }
   }
 
@@ -124,9 +132,14 @@ final class ListenerSweep {
     }
   }
 
-  private boolean allows(Found found, Predicate<ListenerUsage> removal) {
-    return found.field != null && removal.test(usages.computeIfAbsent(List.of(found.holder.getClass(), found.field),
-        first -> new ListenerUsage(found.holder.getClass(), found.field)));
+  private boolean allows(Found found, Predicate<ListenerUsage.FieldUsage> removal) {
+    if (found.field == null) {
+      return false;
+    }
+    ListenerUsage.FieldUsage usage = usages.computeIfAbsent(List.of(found.holder.getClass(), found.field),
+        first -> code.of(found.holder.getClass(), found.field));
+    isComplete &= usage != null;
+    return usage != null && removal.test(usage);
   }
 
   private void clean(Collection<?> items, Found found, BooleanSupplier mayRemove) {

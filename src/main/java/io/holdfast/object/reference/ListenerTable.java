@@ -44,6 +44,7 @@ final class ListenerTable {
       "(remove|unsubscribe|unregister|deregister|unlisten|unwatch|detach|delete|leave|off)(_.*)?");
 
   final ReferenceOwner owner;
+  final ListenerUsage usage;
   long bytes; // this and the rest: guarded by this
   int count;
   long durableBelow;
@@ -66,6 +67,7 @@ final class ListenerTable {
     this.owner = owner;
     this.ofEvents = ofEvents;
     this.sweep = sweep;
+    usage = new ListenerUsage(owner);
   }
 
   // ---------------------------------------------------------------- listeners come

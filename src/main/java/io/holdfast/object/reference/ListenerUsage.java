@@ -1,11 +1,16 @@
 package io.holdfast.object.reference;
 
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.system.UsedMembers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,15 +40,55 @@ final class ListenerUsage {
     }
   };
 
-  private final List<String> members;
+  private final ReferenceOwner owner;
+  private final Map<Class<?>, Future<?>> readings = new ConcurrentHashMap<>(0);
 
-  /** Of the methods that touch this field of the class. */
-  ListenerUsage(Class<?> holder, Field field) {
+  /** What the methods that touch one field use. */
+  record FieldUsage(List<String> members) {
+    /** Whether the code removes items from the list itself, or never relies on their positions. */
+    boolean allowsShift() {
+      return has(members, REMOVES_ITEM) || !members.isEmpty() && !has(members, READS_POSITION);
+    }
+
+    /**
+     * Whether the code removes entries from the map itself, or reads only their listeners.
+     *
+     * @param view the map's method that returns the listeners
+     */
+    boolean allowsMissingEntry(String view) {
+      return has(members, REMOVES_ENTRY) || !members.isEmpty()
+          && !has(members.stream().filter(each -> !each.contains("." + view + "(")).toList(), READS_ENTRY);
+    }
+  }
+
+  ListenerUsage(ReferenceOwner owner) {
+    this.owner = owner;
+  }
+
+  /** Reads the files for a class once, away from the event loop. */
+  Future<?> read(Class<?> type) {
+    Context context = owner.host().codeContext();
+    if (context == null) { // a test kit has no event loop, and reads them when it needs them
+      return Future.succeededFuture();
+    }
+    return readings.computeIfAbsent(type, first -> OwnThreads.HOST.run(context, () -> {
+      relativesOf(type).forEach(BODIES::get);
+      BODIES.get(type);
+      return HOLDS_WEAKLY.get(type);
+    }).otherwiseEmpty());
+  }
+
+  /** Returns null until the class is read. */
+  FieldUsage of(Class<?> holder, Field field) {
     Set<String> names = ownClassesOf(holder).map(each -> each.getName().replace('.', '/') + "." + field.getName()
         + field.getType().descriptorString()).collect(Collectors.toSet());
-    members = ownClassesOf(holder).flatMap(each -> Stream.of(each.getNestMembers())).distinct()
+    return !read(holder).isComplete() ? null : new FieldUsage(relativesOf(holder)
         .flatMap(each -> BODIES.get(each).stream()).filter(body -> !Collections.disjoint(body.members(), names))
-        .flatMap(body -> body.members().stream()).toList();
+        .flatMap(body -> body.members().stream()).toList());
+  }
+
+  private static Stream<Class<?>> relativesOf(Class<?> type) {
+    return ownClassesOf(type).flatMap(each -> Stream.of(each.getNestMembers())).distinct();
   }
 
   /** The class and its superclasses, without those of the JDK. */
@@ -55,30 +100,16 @@ final class ListenerUsage {
     return members.stream().anyMatch(each -> wanted.matcher(each).lookingAt());
   }
 
-  /** Whether the code removes items from the list itself, or never relies on their positions. */
-  boolean allowsShift() {
-    return has(members, REMOVES_ITEM) || !members.isEmpty() && !has(members, READS_POSITION);
-  }
-
-  /**
-   * Whether the code removes entries from the map itself, or reads only their listeners.
-   *
-   * @param view the map's method that returns the listeners
-   */
-  boolean allowsMissingEntry(String view) {
-    return has(members, REMOVES_ENTRY) || !members.isEmpty()
-        && !has(members.stream().filter(each -> !each.contains("." + view + "(")).toList(), READS_ENTRY);
-  }
-
   /** Whether the class may expect a listener's owner to keep it alive. */
-  static boolean holdsWeakly(Class<?> type) {
-    return HOLDS_WEAKLY.get(type);
+  boolean holdsWeakly(Class<?> type) {
+    return read(type).isComplete() && HOLDS_WEAKLY.get(type);
   }
 
-  /** The exceptions that the user's code catches around the running call of this proxy. */
-  static Set<String> caughtAround(Object proxy) {
+  /** The exceptions that the user's code catches around the running call of this proxy, as far as it is read. */
+  Set<String> caughtAround(Object proxy) {
     return STACK.walk(frames -> frames.dropWhile(each -> each.getDeclaringClass() != proxy.getClass()).skip(1)
         .takeWhile(each -> !RemoteTypes.isOfJdk(each.getDeclaringClass()))
+        .filter(each -> read(each.getDeclaringClass()).isComplete())
         .flatMap(frame -> BODIES.get(frame.getDeclaringClass()).stream()
             .filter(body -> body.method().equals(frame.getMethodName() + frame.getDescriptor()))
             .flatMap(body -> body.catches().stream())

@@ -109,7 +109,7 @@ final class RemoteListener {
 
     /** A class that catches the exception forgets the listener by itself. Any other would fail. */
     private void throwIfCaught(Method method) throws Throwable {
-      Set<String> caught = ListenerUsage.caughtAround(proxy);
+      Set<String> caught = mailbox.listeners.usage.caughtAround(proxy);
       String why = "this listener has ended with its client; remove it";
       for (HoldfastException cause : List.of(new ObjectGone(why), new Unavailable(why))) {
         Throwable thrown = RmiErrors.of(cause, method);

@@ -62,6 +62,20 @@ class EndedListenersTest extends WithHost {
     }
   }
 
+  /** The host first meets the class of its list when a listener has ended. */
+  public static class Hotel implements Entrance {
+    private final Hall hall = new Hall();
+
+    @Override
+    public void enter(String name, Guest guest) {
+      hall.enter(name, guest);
+    }
+
+    public List<Integer> sizes() {
+      return hall.sizes();
+    }
+  }
+
   /** Its positions and entries are data. */
   public static class Auction implements Entrance {
     private final List<Guest> byNumber = new ArrayList<>();
@@ -130,6 +144,8 @@ class EndedListenersTest extends WithHost {
   @Test
   void itLeavesTheCollectionsThatOnlyListListeners() throws RemoteException {
     assertThat(call(afterAnnHasGone(new Hall(), new Heard()), "sizes")).isEqualTo(List.of(1L, 1L, 1L, 1L, 1L));
+    String hotel = afterAnnHasGone(new Hotel(), new Heard());
+    until("it has left an inner object", () -> call(hotel, "sizes").equals(List.of(1L, 1L, 1L, 1L, 1L)));
   }
 
   @Test
