@@ -58,7 +58,8 @@ public final class PlantedBugsTest {
   /** These need races that are too rare for the seeds of the continuous build, which must find the others. */
   private static final Set<Bug> RARE = EnumSet.of(Bug.TRUSTS_ITS_LEASE_FOR_EVER, Bug.REPEATS_A_CALL_WITHOUT_A_NUMBER,
       Bug.SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN, Bug.LETS_AN_ENDED_SESSION_COME_BACK,
-      Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE, Bug.TELLS_A_FLOOR_ABOVE_THE_BACKLOG);
+      Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE, Bug.TELLS_A_FLOOR_ABOVE_THE_BACKLOG,
+      Bug.DELIVERS_AN_OUTCOME_AFTER_A_DELETION);
 
   private static WithBug loader;
 
