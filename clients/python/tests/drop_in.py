@@ -108,6 +108,16 @@ class DatabaseProxy(managers.MakeProxyType("Base", ("open", "execute"))):
     _method_to_typeid_ = {"execute": "Cursor"}
 
 
+class Meeting:
+    _concurrent_ = True
+
+    def __init__(self) -> None:
+        self.both = threading.Barrier(2)
+
+    def meet(self) -> int:
+        return self.both.wait(LATEST_S)
+
+
 class Box:
     def __init__(self, *items: Any) -> None:
         self.items, self.itself = items, self
@@ -135,6 +145,7 @@ def office(base: Any, has_classes: bool = True) -> Any:
     register("Database", Database, DatabaseProxy)
     register("Cursor", create_method=False)
     register("Jobs", queue.Queue)
+    register("Meeting", Meeting)
     for name, make in STANDARD.items():
         if hasattr(managers, name + "Proxy"):
             register("Own" + name, make, getattr(managers, name + "Proxy"))
@@ -257,6 +268,9 @@ def standard_proxies_that_wait(m: Any) -> Seen:
             yield condition.wait(LATEST_S)
         met = other.submit(barrier.wait, LATEST_S)
         yield barrier.wait(LATEST_S) + met.result(), barrier.parties
+        meeting = m.Meeting()
+        met = other.submit(meeting.meet)
+        yield meeting.meet() + met.result()
         waited = other.submit(lambda: (jobs.get(timeout=LATEST_S), event.wait(LATEST_S)))
         yield jobs.put(1), event.set(), waited.result()
 
@@ -265,6 +279,7 @@ def standard_proxies_that_wait(m: Any) -> Seen:
 def proxies_as_arguments(m: Any) -> Seen:
     boss, other, clerk = m.Boss(), m.Boss(), m.Clerk()
     yield boss.cost(other), boss.cost(other=other), boss.cost(boss), boss.run(look_at, clerk), clerk.fired
+    yield boss.run(call, other, "cost", boss)
     with m.Pool(1) as pool:
         yield pool.apply(look_at, [clerk]), pool.apply(call, [other, "salary"])
 

@@ -1,6 +1,5 @@
-"""A method that waits for another caller gives way, or the log says that it does not."""
+"""A method that waits keeps its turn unless its class declares otherwise, and the log says so."""
 import logging.handlers
-import multiprocessing
 import queue
 import threading
 import unittest
@@ -15,7 +14,7 @@ from .drop_in import LATEST_S
 from .host import HOST, KEY
 
 
-@mock.patch.multiple(turns, GIVE_WAY_S=0.01, WARN_AFTER_S=0.05)
+@mock.patch.multiple(turns, WARN_AFTER_S=0.05)
 class TurnsTest(unittest.TestCase):
     def setUp(self) -> None:
         self.turns, self.threads, self.log = turns.Turns(turns.Blockers()), ThreadPoolExecutor(2), queue.Queue()
@@ -35,17 +34,11 @@ class TurnsTest(unittest.TestCase):
         begun.wait(LATEST_S)
         return running, self.threads.submit(call, "second", second)
 
-    def test_a_method_that_waits_in_a_primitive_gives_way(self) -> None:
-        for jobs in queue.Queue(), multiprocessing.Queue():
-            first, _ = self.one_behind_another(lambda jobs=jobs: jobs.get(timeout=LATEST_S),
-                                               lambda jobs=jobs: jobs.put(1))
-            self.assertEqual(1, first.result())
-
-    def test_a_class_declares_that_it_never_gives_way(self) -> None:
+    def test_a_method_that_waits_in_a_primitive_keeps_its_turn(self) -> None:
         event = threading.Event()
         self.addCleanup(event.set)
-        _, second = self.one_behind_another(event.wait, list, _concurrent_=False)
-        self.assertIn("object.first() has run for", self.log.get(timeout=LATEST_S).message)
+        _, second = self.one_behind_another(event.wait, list)
+        self.assertIn("_concurrent_", self.log.get(timeout=LATEST_S).message)
         self.assertFalse(second.done())
 
     def test_a_class_declares_that_it_needs_no_turns(self) -> None:

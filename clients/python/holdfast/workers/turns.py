@@ -1,48 +1,35 @@
-"""Runs the methods of an object one at a time, except those that wait for another caller.
-
-Classes without locks rely on the first rule, and classes that were written for CPython's server on the second. Python
-has no hook for a thread that waits, so the next call in line looks at the stack of the one that runs."""
+"""Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
 import sys
 import threading
 import time
+import uuid
+from multiprocessing import managers
+from types import SimpleNamespace
 from typing import Any, Dict, Iterator, List, Optional, Set, Tuple
 
 LOOK_EVERY_S = 0.002
-GIVE_WAY_S = 1.0  # a shorter wait is probably for the method's own threads
 WARN_AFTER_S = 10.0
-_PRIMITIVES = {"threading", "_thread", "queue", "_queue", "multiprocessing.queues", "multiprocessing.synchronize"}
-_BENEATH = {"multiprocessing.connection", "selectors"}
-_FOR_OWN_WORK = {"concurrent.futures._base", "multiprocessing.pool"}
+_THREAD_SAFE = {"threading", "_thread", "queue", "_queue", "multiprocessing.queues", "multiprocessing.synchronize",
+                "concurrent.futures._base", "multiprocessing.pool"}
+_NO_NAMESPACE: Any = SimpleNamespace(bytes=b"")
 Method = Tuple[type, str]
 
 
-def wait_of(frame: Any) -> object:
-    """None unless this stack waits in a primitive or for a proxy. The value stays equal while the wait lasts."""
-    waits = False  # a Lock or SimpleQueue has no frame, so it looks like any other native call
+def key_called_by(thread: int) -> str:
+    """The host's key of the object whose proxy this thread is calling; empty if there is none."""
+    frame: Any = sys._current_frames().get(thread)
     while frame is not None:
-        module = frame.f_globals.get("__name__")
-        if module == "multiprocessing.managers":
-            return frame if frame.f_code.co_name == "_callmethod" else None
-        if module in _FOR_OWN_WORK or frame.f_code is threading.Thread.join.__code__:
-            return None
-        if module not in _PRIMITIVES and module not in _BENEATH:
-            return (frame, frame.f_lasti) if waits else None
-        waits, frame = waits or module in _PRIMITIVES, frame.f_back
-    return None
-
-
-def declared_concurrent(method: Method) -> Optional[bool]:
-    declared = getattr(method[0], "_concurrent_", None)
-    return declared if isinstance(declared, bool) else None
+        if frame.f_code is managers.BaseProxy._callmethod.__code__:
+            return str(uuid.uuid3(_NO_NAMESPACE, frame.f_locals["self"]._token.id))
+        frame = frame.f_back
+    return ""
 
 
 def is_thread_safe(method: Method) -> bool:
-    if declared_concurrent(method) is not None:
-        return bool(declared_concurrent(method))
     owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
-    return owner.__module__ in _PRIMITIVES or owner.__module__ in _FOR_OWN_WORK
+    return getattr(method[0], "_concurrent_", owner.__module__ in _THREAD_SAFE) is True
 
 
 class Blockers:
@@ -85,7 +72,6 @@ class Blockers:
 class _Turn:
     def __init__(self, call: object, method: Method) -> None:
         self.call, self.method, self.thread = call, method, threading.get_ident()
-        self.runs = False
         self.moved = threading.Event()  # to one of the first two places of its line, or out of it
 
 
@@ -93,7 +79,6 @@ class Turns:
     def __init__(self, blockers: Blockers) -> None:
         self._lock, self._blockers = threading.Lock(), blockers
         self._lines: Dict[str, List[_Turn]] = {}  # by object; the first call of each runs
-        self._waiting: Set[Method] = set()  # these have given way before, and now do so at once
 
     @contextlib.contextmanager
     def taken(self, key: str, call: object, method: Method) -> Iterator[bool]:
@@ -105,8 +90,7 @@ class Turns:
         with self._lock:
             self._lines.setdefault(key, []).append(turn)
         try:
-            turn.runs = self._reached(key, turn)
-            yield turn.runs
+            yield self._reached(key, turn)
         finally:
             self._leave(key, turn)
 
@@ -131,16 +115,18 @@ class Turns:
                     self._wait_behind(key, running, turn)
 
     def _wait_behind(self, key: str, running: _Turn, turn: _Turn) -> None:
-        before, since = None, 0.0
-        if declared_concurrent(running.method) is False:
-            turn.moved.wait()
         while not turn.moved.wait(LOOK_EVERY_S):
-            wait = wait_of(sys._current_frames().get(running.thread)) if running.runs else None
-            if wait is None or wait != before:
-                before, since = wait, time.monotonic()
-            elif running.method in self._waiting or time.monotonic() - since >= GIVE_WAY_S:
-                self._waiting.add(running.method)
+            if self._waits_for_itself(key, running):
                 self._leave(key, running)
+
+    def _waits_for_itself(self, key: str, running: _Turn) -> bool:
+        """Whether it is calling its own object, directly or through other objects of this process."""
+        with self._lock:
+            seen = set()
+            while (called := key_called_by(running.thread)) in self._lines and called not in seen:
+                seen.add(called)
+                running = self._lines[called][0]
+        return key in seen
 
     def _leave(self, key: str, turn: _Turn) -> None:
         with self._lock:
