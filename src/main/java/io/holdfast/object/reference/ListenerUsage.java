@@ -19,10 +19,7 @@ import java.util.stream.Stream;
 final class ListenerUsage {
   private static final String OF_MAP = "java/util/[\\w/]*(Map|Hashtable)\\.";
   private static final String OF_LIST = "java/util/[\\w/]*(List|Vector|Stack)\\.";
-  private static final Pattern REMOVES_ENTRY = Pattern.compile(
-      "java/util/[\\w/]*(Map|Hashtable|Set|Collection)\\.remove");
-  private static final Pattern READS_ENTRY = Pattern.compile(OF_MAP + "(?!<init>|put|size|isEmpty|clear|contains)");
-  private static final Pattern REMOVES_ITEM = Pattern.compile(OF_LIST + "remove(If|All|Element)?\\(L");
+  private static final Pattern READS_ENTRY = Pattern.compile(OF_MAP + "(?!<init>|of|put|size|isEmpty|clear|remove)");
   private static final Pattern READS_POSITION = Pattern.compile(OF_LIST + "(\\w+\\(I|indexOf|\\w*([fF]irst|[lL]ast))");
   private static final Pattern IS_WEAK = Pattern.compile("java/(util/WeakHashMap|lang/ref/WeakReference)\\.");
   private static final StackWalker STACK = StackWalker.getInstance(
@@ -45,18 +42,18 @@ final class ListenerUsage {
 
   /** What the methods that touch one field use. */
   record FieldUsage(List<String> members) {
-    /** Whether the code removes items from the list itself, or never relies on their positions. */
+    /** Whether the code never relies on positions in the list. */
     boolean allowsShift() {
-      return has(members, REMOVES_ITEM) || !members.isEmpty() && !has(members, READS_POSITION);
+      return !members.isEmpty() && !has(members, READS_POSITION);
     }
 
     /**
-     * Whether the code removes entries from the map itself, or reads only their listeners.
+     * Whether the code reads only the listeners of the map.
      *
      * @param view the map's method that returns the listeners
      */
     boolean allowsMissingEntry(String view) {
-      return has(members, REMOVES_ENTRY) || !members.isEmpty()
+      return !members.isEmpty()
           && !has(members.stream().filter(each -> !each.contains("." + view + "(")).toList(), READS_ENTRY);
     }
   }

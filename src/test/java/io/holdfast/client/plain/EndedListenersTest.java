@@ -45,6 +45,10 @@ class EndedListenersTest extends WithHost {
     @Override
     public void enter(String name, Guest guest) {
       Stream.of(set, topics.get("all"), counted).forEach(each -> each.add(guest));
+      note(name, guest);
+    }
+
+    private void note(String name, Guest guest) {
       keys.put(guest, name);
       values.put(name, guest);
     }
@@ -52,13 +56,17 @@ class EndedListenersTest extends WithHost {
     public void leave(Guest guest) throws RemoteException {
       values.remove(keys.remove(guest));
       counted.removeElement(guest);
-      for (int i = 0; i < counted.size(); i++) {
-        counted.elementAt(i).hear("one has left");
+      for (Guest each : counted) {
+        each.hear("one has left");
       }
     }
 
     public List<Integer> sizes() {
-      return List.of(set.size(), keys.size(), values.size(), topics.get("all").size(), counted.size());
+      return List.of(set.size(), keys.size(), values.size(), inTopic(), counted.size());
+    }
+
+    private int inTopic() {
+      return topics.get("all").size();
     }
   }
 
@@ -87,6 +95,12 @@ class EndedListenersTest extends WithHost {
       byNumber.add(guest);
       bids.put(guest, bids.isEmpty() ? 500 : 10);
       byName.put(name, guest);
+    }
+
+    public void withdraw(String name, Guest guest) {
+      byNumber.remove(guest);
+      bids.remove(guest);
+      byName.remove(name);
     }
 
     public int highest() throws RemoteException {
