@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.reference.RemoteTypes;
 import java.io.Closeable;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class Dependencies {
   private static boolean isListed(Class<?> type) {
     String name = type.getName();
     return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
-        || AutoCloseable.class.isAssignableFrom(type) && FieldLayouts.isOfJdk(type) && !CLOSEABLE.contains(type)
+        || AutoCloseable.class.isAssignableFrom(type) && RemoteTypes.isOfJdk(type) && !CLOSEABLE.contains(type)
         || type.isInterface() && name.startsWith("io.vertx.") && !NEUTRAL.contains(name);
   }
 

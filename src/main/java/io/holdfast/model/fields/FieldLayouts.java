@@ -6,6 +6,7 @@ import io.holdfast.model.fields.FieldLayout.Given;
 import io.holdfast.model.fields.FieldLayout.OfArray;
 import io.holdfast.model.fields.FieldLayout.Refused;
 import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.lang.invoke.MethodType;
@@ -38,12 +39,8 @@ final class FieldLayouts {
   FieldLayouts(Class<?> root, Set<String> without) {
     this.root = root;
     this.without = without;
-    loader = isOfJdk(root) ? Thread.currentThread().getContextClassLoader() : root.getClassLoader();
+    loader = RemoteTypes.isOfJdk(root) ? Thread.currentThread().getContextClassLoader() : root.getClassLoader();
     JDK_CONSTANTS.forEach((name, constant) -> constants.put(constant, name));
-  }
-
-  static boolean isOfJdk(Class<?> type) {
-    return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
   }
 
   static List<String> formerNames(AnnotatedElement renamed) {
@@ -79,9 +76,9 @@ final class FieldLayouts {
       return new Given("function", true);
     } else if (type != root && Dependencies.include(type)) {
       return new Given(type.getName(), false);
-    } else if (isOfJdk(type) && Comparator.class.isAssignableFrom(type)) {
+    } else if (RemoteTypes.isOfJdk(type) && Comparator.class.isAssignableFrom(type)) {
       return new Given("comparator", true);
-    } else if (type.isInterface() || isOfJdk(type) && type != Object.class) {
+    } else if (type.isInterface() || RemoteTypes.isOfJdk(type) && type != Object.class) {
       return new Refused(type.getName(), "whose fields are closed");
     }
     return ObjectLayout.of(type, this::isNamed);
@@ -125,7 +122,7 @@ final class FieldLayouts {
       return Class.forName(name, false, loader);
     } catch (ClassNotFoundException | LinkageError missing) {
       String simple = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
-      return Stream.of(declared, root).filter(each -> !isOfJdk(each)).flatMap(FieldLayouts::relatives)
+      return Stream.of(declared, root).filter(each -> !RemoteTypes.isOfJdk(each)).flatMap(FieldLayouts::relatives)
           .filter(each -> formerNames(each).contains(simple) || formerNames(each).contains(name)).findFirst()
           .orElseThrow(() -> new UnfitField("has stored a " + name + ", and there is no such class; add it again"));
     }
@@ -161,7 +158,7 @@ final class FieldLayouts {
 
   /** Code compares with its constants by identity, and a function cannot be stored in any other way. */
   private void noteConstantsOf(Class<?> type) {
-    if (type != null && !isOfJdk(type) && !type.isArray() && searched.add(type)) {
+    if (type != null && !RemoteTypes.isOfJdk(type) && !type.isArray() && searched.add(type)) {
       constantsOf(type).forEach(field -> {
         Object constant = valueOf(field);
         if (constant != null && JdkScalars.of(constant.getClass()) == null) {

@@ -4,6 +4,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -91,7 +92,7 @@ final class JdkScalars {
     if (Enum.class.isAssignableFrom(type) && type != Enum.class) {
       return ofEnum(type.isEnum() ? type : type.getSuperclass());
     }
-    return !FieldLayouts.isOfJdk(type) && !Value.class.isAssignableFrom(type) ? null
+    return !RemoteTypes.isOfJdk(type) && !Value.class.isAssignableFrom(type) ? null
         : ALL.stream().filter(scalar -> scalar.type().isAssignableFrom(type)).findFirst().orElse(null);
   }
 

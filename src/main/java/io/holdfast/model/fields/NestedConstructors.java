@@ -5,6 +5,7 @@ import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.BareConstructors;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -189,7 +190,7 @@ final class NestedConstructors {
   }
 
   private static List<Object> capturedBy(Object function) {
-    if (!FieldLayouts.isOfJdk(function.getClass())) {
+    if (!RemoteTypes.isOfJdk(function.getClass())) {
       return Stream.of(function.getClass().getDeclaredFields()).map(field -> read(field, function)).toList();
     }
     List<Object> parts = SerialParts.of(function);

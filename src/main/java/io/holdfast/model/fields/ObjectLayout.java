@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.reference.RemoteTypes;
 import java.io.Externalizable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -102,7 +103,7 @@ final class ObjectLayout implements FieldLayout {
   static FieldLayout of(Class<?> type, Predicate<Field> isNamed) {
     Deque<Class<?>> lineage = new ArrayDeque<>();
     Class<?> ofJdk = type;
-    for (; !FieldLayouts.isOfJdk(ofJdk); ofJdk = ofJdk.getSuperclass()) {
+    for (; !RemoteTypes.isOfJdk(ofJdk); ofJdk = ofJdk.getSuperclass()) {
       lineage.addFirst(ofJdk);
     }
     Items base = JdkContainers.of(ofJdk);

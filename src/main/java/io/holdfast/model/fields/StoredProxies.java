@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
@@ -36,7 +37,7 @@ final class StoredProxies {
       return slot.isStored && include(value, made);
     }
     Collection<?> items = value instanceof Object[] array ? Arrays.asList(array)
-        : value == null || !FieldLayouts.isOfJdk(value.getClass()) || value instanceof Proxy ? List.of()
+        : value == null || !RemoteTypes.isOfJdk(value.getClass()) || value instanceof Proxy ? List.of()
         : value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> all ? all : List.of();
     return include(value, made) || items.stream().anyMatch(each -> include(each, made));
   }
