@@ -65,13 +65,19 @@ class Registration {
   lastPoll = 0; // the latest poll that was sent before such a call was answered
   mayBeHeld = false; // false until such a call was sent
 
-  /** @param {number} id @param {any} listener */
+  /**
+   * @param {number} id
+   * @param {any} listener
+   */
   constructor(id, listener) {
     this.id = id;
     this.listener = listener;
   }
 
-  /** @param {string} name @param {unknown[]} args */
+  /**
+   * @param {string} name
+   * @param {unknown[]} args
+   */
   hear(name, args) {
     const { listener } = this;
     const method = this.methods.has(name) && methodOf(listener, name);
@@ -106,7 +112,11 @@ class Inbox {
     this.opened.then((first) => this.#run(first, forget), forget);
   }
 
-  /** @param {unknown} listener @param {() => number} newId @returns {Registration} */
+  /**
+   * @param {unknown} listener
+   * @param {() => number} newId
+   * @returns {Registration}
+   */
   passing(listener, newId) {
     const known = this.#byListener.get(listener) ?? new Registration(newId(), listener);
     this.#byListener.set(listener, known);
@@ -115,7 +125,10 @@ class Inbox {
     return known;
   }
 
-  /** @param {Registration} known @param {boolean} wasSent */
+  /**
+   * @param {Registration} known
+   * @param {boolean} wasSent
+   */
   passed(known, wasSent) {
     known.calls--;
     known.lastPoll = this.#polls;
@@ -207,13 +220,21 @@ class Listeners {
     this.#session = session;
   }
 
-  /** @param {Reference} at @param {string} operation @returns {Place[] | undefined} undefined before learn() */
+  /**
+   * @param {Reference} at
+   * @param {string} operation
+   * @returns {Place[] | undefined} undefined before learn()
+   */
   places(at, operation) {
     const known = this.#classes.get(classOf(at));
     return known && (known.get(folded(operation)) ?? []);
   }
 
-  /** Asks the object which parameters take listeners. @param {Reference} at */
+  /**
+   * Asks the object which parameters take listeners.
+   *
+   * @param {Reference} at
+   */
   async learn(at) {
     const { name, incarnation } = at;
     const answer = await this.#session.call({ name, incarnation, op: '$listeners', args: '[]', timeout: POLL_MS })
@@ -226,7 +247,11 @@ class Listeners {
     this.#classes.set(classOf(at), new Map(Object.entries(answer ?? {}).map(([op, places]) => [folded(op), places])));
   }
 
-  /** Has the object asked again, because its host or class may be upgraded. @param {Reference} at */
+  /**
+   * Has the object asked again, because its host or class may be upgraded.
+   *
+   * @param {Reference} at
+   */
   unlearn(at) {
     this.#classes.delete(classOf(at));
   }
@@ -261,7 +286,10 @@ class Listeners {
   }
 }
 
-/** @param {Reference} at @returns {string} the same for the children of one type */
+/**
+ * @param {Reference} at
+ * @returns {string} the same for the children of one type
+ */
 function classOf({ name, type, incarnation }) {
   return `${rootOf(name)}*${type}*${incarnation}`;
 }

@@ -29,7 +29,11 @@ class Outgoing {
     return !this.#unfound && !this.#candidates;
   }
 
-  /** @template T @param {() => T} encoder @returns {T} */
+  /**
+   * @template T
+   * @param {() => T} encoder
+   * @returns {T}
+   */
   collect(encoder) {
     const outer = encoding;
     encoding = this;
@@ -40,14 +44,21 @@ class Outgoing {
     }
   }
 
-  /** @param {() => Promise<object>} find @returns {string} */
+  /**
+   * @param {() => Promise<object>} find
+   * @returns {string}
+   */
   standIn(find) {
     const standIn = randomUUID();
     (this.#unfound ??= new Map()).set(standIn, find);
     return standIn;
   }
 
-  /** @param {unknown} value @param {number} position @returns {string} its stand-in */
+  /**
+   * @param {unknown} value
+   * @param {number} position
+   * @returns {string} its stand-in
+   */
   candidate(value, position) {
     const standIn = randomUUID();
     (this.#candidates ??= new Map()).set(standIn, { value, position, asData: encodeTentatively(value) });
@@ -88,7 +99,12 @@ class Outgoing {
   }
 }
 
-/** @param {string} op @param {number} position @param {{methods: string[]}[]} places @returns {string} */
+/**
+ * @param {string} op
+ * @param {number} position
+ * @param {{methods: string[]}[]} places
+ * @returns {string}
+ */
 function whyNoListener(op, position, places) {
   return places.length > 0
     ? `. To be a listener, it needs one of the methods ${places.flatMap(({ methods }) => methods).join(', ')}`
@@ -106,7 +122,11 @@ class Outbox {
     this.#session = session;
   }
 
-  /** @param {any} call as Session takes it @param {Outgoing} outgoing @returns {Promise<unknown>} its result */
+  /**
+   * @param {any} call as Session takes it
+   * @param {Outgoing} outgoing
+   * @returns {Promise<unknown>} its result
+   */
   send(call, outgoing) {
     const earlier = this.#last.size === 0 ? undefined : this.#last.get(rootOf(call.name));
     if (!earlier && outgoing.isComplete) return this.#session.call(call);

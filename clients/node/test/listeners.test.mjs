@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { EventEmitter, on } from 'node:events';
 import { test } from 'node:test';
 import { connect, errors, Reference } from '../index.js';
+import links from '../lib/link.js';
 import { KEY, ScriptedHost } from './scripted-host.mjs';
 
 /** `next(op)` is the next call that has come, which must be of this operation. */
@@ -94,4 +95,9 @@ test("a dict's listener names the host that it needs, and gets a gap for what is
   const again = await next('facts');
   again.answer(gap);
   assert.deepEqual([again.args[0], await heard], [0, { kind: 'gap' }]);
+});
+
+test('a host that cannot return a child is called too old', () => {
+  const message = 'it has no public getters or fields; make it a record, or add getters. The operation has run';
+  assert.match(links.errorOf({ error: { code: 'Failed', type: 'TypeError', message } }).message, /upgrade the host/);
 });
