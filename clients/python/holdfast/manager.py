@@ -16,6 +16,7 @@ from .locks import WORKERS, acting_barrier
 from .namesakes import actor_or_namesake, chosen_by, handler_or_namesake, run_or_namesake, share_or_namesake
 from .objects import Objects
 from .options import given as given_options, lifetime
+from .outages import tell
 from .pipelines import Pipeline
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxies import Remote
@@ -62,6 +63,8 @@ class _Objects(Objects):
             except LookupError:
                 raise unknown from None
         self._line.has_hosted = True
+        if typeid in getattr(self._line.registry, "_hidden", ()):
+            _warn_of_hidden(typeid)
         return adapted(made, typeid)
 
     def _is_offered(self, typeid: str) -> bool:
@@ -75,6 +78,11 @@ class _Objects(Objects):
         if self._name is not None:
             raise TypeError("a barrier with an action has no name: it lives in a worker")
         return acting_barrier(self._line, parties, action, timeout)
+
+
+@functools.lru_cache(maxsize=1_000)
+def _warn_of_hidden(typeid: str) -> None:
+    tell("%s() is called although it was registered with create_method=False. Remove that argument", typeid)
 
 
 def _found(line: Any, name: str) -> Proxy:
@@ -109,6 +117,7 @@ class Registry:
     _office: Any = None  # the manager class of multiprocessing that has it
     _has_callables = False  # and so needs a worker
     _proxy_types: Dict[str, Any] = {}  # of all that it has registered; None if it was given none
+    _hidden: Set[str] = set()  # the typeids that it has registered with create_method=False
     _named: Any  # the class of what named() returns
     _asks_workers = False  # whether it has registered the name of a type of the host, without a callable
 
@@ -129,6 +138,7 @@ class Registry:
             cls._office.register(typeid, callable, proxytype, exposed, method_to_typeid, create_method)
         cls._proxy_types = {**cls._proxy_types, typeid: proxytype}
         proxy_types[typeid] = proxytype or proxy_types.get(typeid)
+        cls._hidden = cls._hidden - {typeid} if create_method else cls._hidden | {typeid}
         cls._has_callables |= callable is not None
         standard = vars(SyncManager)["_registry"].get(typeid, [None])[0]
         is_own_proxy = proxytype is not None and getattr(proxytype, "__module__", "") != SyncManager.__module__

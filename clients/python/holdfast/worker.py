@@ -2173,6 +2173,17 @@ def key_called_by(thread: int) -> str:
     return ""
 
 
+def waits_for_signal(thread: int) -> bool:
+    """Whether this thread waits at a condition, an event, a queue or the like, and not for work that it has begun."""
+    frame: Any = sys._current_frames().get(thread)
+    if frame is None or frame.f_code is not threading.Condition.wait.__code__:
+        return False
+    while frame.f_back and frame.f_globals.get("__name__") in ("threading", "queue") \
+            and frame.f_code is not threading.Thread.start.__code__:
+        frame = frame.f_back
+    return frame.f_globals.get("__name__") not in _THREAD_SAFE
+
+
 def is_thread_safe(method: Method) -> bool:
     owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
     return getattr(method[0], "_concurrent_", owner.__module__ in _THREAD_SAFE) is True
@@ -2204,15 +2215,20 @@ class Blockers:
         while looks:
             time.sleep(WARN_AFTER_S / 20)
             with self._lock:
-                late = {method for method, due in self._running.values() if due < time.monotonic()} - self._told
-                self._told |= late
+                late = {method for method, due in self._running.values() if due < time.monotonic()}
                 looks = self._looks = bool(self._running)
-            for kind, name in late:
-                logging.getLogger("holdfast").warning(
-                    "%s.%s() has run for %g s, and other calls of its object wait until it returns. If it waits for "
-                    "one of them, let its caller wait at a shared Queue or Event instead. For unnamed objects of a "
-                    "registered class that is safe for threads, you can also set _concurrent_ = True in the class",
-                    kind.__name__, name, WARN_AFTER_S)
+            for method in late:
+                self.warn(method, "has run for %g s" % WARN_AFTER_S)
+
+    def warn(self, method: Method, what: str) -> None:
+        with self._lock:
+            if method in self._told:
+                return
+            self._told.add(method)
+        logging.getLogger("holdfast").warning(
+            "%s.%s() %s, and other calls of its object wait until it returns. If it waits for one of them, let its "
+            "caller wait at a shared Queue or Event instead. For unnamed objects of a registered class that is safe "
+            "for threads, you can also set _concurrent_ = True in the class", method[0].__name__, method[1], what)
 
 
 class _Turn:
@@ -2264,6 +2280,8 @@ class Turns:
         while not turn.moved.wait(LOOK_EVERY_S):
             if self._waits_for_itself(key, running):
                 self._leave(key, running)
+            elif waits_for_signal(running.thread):  # with a short timeout, it would fail without a hint
+                self._blockers.warn(running.method, "waits for a signal")
 
     def _waits_for_itself(self, key: str, running: _Turn) -> bool:
         """Whether it is calling its own object, directly or through other objects of this process."""
@@ -2286,7 +2304,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2289, r'''
+_MODULES["holdfast_worker.backoff"] = 2307, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

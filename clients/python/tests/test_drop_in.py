@@ -34,7 +34,7 @@ def locked_by(manager: Any, directory: str) -> Any:
 
 
 def write_to(directory: str, timeout: float = LATEST_S) -> None:
-    with contextlib.closing(sqlite3.connect(os.path.join(directory, "db"), timeout)) as own:
+    with contextlib.closing(sqlite3.connect(os.path.join(directory, "db"), timeout=timeout)) as own:
         own.execute("begin exclusive")
 
 
@@ -46,7 +46,7 @@ class TableTest(unittest.TestCase):
     def setUpClass(cls) -> None:
         stack = contextlib.ExitStack()
         cls.addClassCleanup(stack.close)
-        cls.standard = stack.enter_context(office(managers.SyncManager)())
+        cls.standard = stack.enter_context(office(managers.SyncManager)(ctx=multiprocessing.get_context("fork")))
         cls.private = stack.enter_context(office(holdfast.Manager)())
         cls.host = stack.enter_context(holdfast.Manager())._host
         stack.enter_context(attached(cls.host, SHOP, "--processes", "1", code="shop:Office")).until_ready()
@@ -124,6 +124,26 @@ class TableTest(unittest.TestCase):
                     await other.Clerk().fire()
             asyncio.run(make())
         self.assertEqual([True, True], ["is not used" in each for each in logs.output])
+
+    def test_the_list_or_dict_of_a_named_object_says_what_it_lacks(self) -> None:
+        items = self.private.named("lister").Boss([1]).items()
+        entries = self.private.named("keeper").Boss({0: 1}).entries()
+        for child in items, entries:
+            for use in len, list, lambda each: each[0], lambda each: 0 in each:
+                with self.subTest(type(child).__name__):
+                    try:
+                        self.assertEqual(use([1] if child is items else {0: 1}), use(child))
+                    except holdfast.NoSuchOperation as error:
+                        self.assertIn("method_to_typeid", str(error))
+        kind = office(holdfast.Manager)  # as the error advises
+        kind.register("Items", proxytype=managers.ListProxy, create_method=False)
+        kind.register("Lister", Boss, method_to_typeid={"items": "Items"})
+        kind.register("Hidden", Boss, create_method=False)
+        with kind() as m:
+            self.assertEqual([1], m.named("lister").Lister([1]).items()[:])
+            with self.assertLogs("holdfast") as logs:
+                self.assertEqual(7, m.Hidden().salary())
+            self.assertIn("create_method=False", logs.output[0])
 
     def test_a_private_host_admits_nobody_else(self) -> None:
         self.assertRaises(holdfast.Denied, holdfast.Manager, self.private.address, b"the key of another program")

@@ -21,6 +21,10 @@ class TlsTest(unittest.TestCase):
     def setUp(self):
         self.trusting = ssl.create_default_context(cafile=CERTIFICATE)
 
+    def test_an_instance_is_shared(self):
+        with holdfast.Manager(HOST, KEY, tls=self.trusting) as manager, manager.share("over-tls", [3, 3]):
+            self.assertEqual(2, manager.find("over-tls").count(3))
+
     def test_many_threads_use_it(self):
         """With values that take many packets, in both directions at the same time."""
         with holdfast.Manager(HOST, KEY, tls=self.trusting) as manager:

@@ -41,6 +41,13 @@ class TurnsTest(unittest.TestCase):
         self.assertIn("_concurrent_", self.log.get(timeout=LATEST_S).message)
         self.assertFalse(second.done())
 
+    def test_a_wait_that_may_time_out_is_reported_at_once(self) -> None:
+        event = threading.Event()
+        self.addCleanup(event.set)
+        with mock.patch.object(turns.Blockers, "_look", lambda blockers: None):
+            self.one_behind_another(lambda: event.wait(LATEST_S), event.set)
+            self.assertIn("object.first() waits", self.log.get(timeout=5).message)
+
     def test_a_class_declares_that_it_needs_no_turns(self) -> None:
         lock = threading.Lock()
         lock.acquire()

@@ -233,6 +233,11 @@ public final class StandIns {
         operations.add(OperationModel.passedOn(name, method, its.doc(), its.reads()));
       }
     });
+    // Clients choose their proxy by the name of the type, so they take such an object for a built-in one.
+    BuiltInTypes.all().stream().filter(builtIn -> builtIn.name().equals(name))
+        .flatMap(builtIn -> builtIn.model().operations().stream()).filter(each -> !methods.containsKey(each.name()))
+        .forEach(each -> reasons.put(each.name() + "()", "this " + name + " is a Python object in a worker, and not "
+            + "the host's own type. In method_to_typeid, name a typeid that you register with a proxy type"));
     try {
       ObjectType type = ObjectType.ofStandIns(name, described.doc(), operations);
       return type.withModel(type.model().with(new MethodList(reasons)));

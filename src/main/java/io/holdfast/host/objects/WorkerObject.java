@@ -22,6 +22,7 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class WorkerObject implements StandIn.Elsewhere {
   private final DictValue options;
   private final AtomicBoolean forgotten = new AtomicBoolean();
   private final Map<String, String> renamed;
+  private final boolean hasSignatures;
   private final Set<PromisedCall> running = ConcurrentHashMap.newKeySet();
   private volatile String name = "";
   private volatile Value returnedBy = Value.none();
@@ -59,6 +61,7 @@ public final class WorkerObject implements StandIn.Elsewhere {
     this.type = type;
     this.options = options;
     renamed = renamed(object.methods());
+    hasSignatures = Collections.frequency(type.model().methods().reasons().values(), "") > renamed.size();
   }
 
   /** The methods whose names every object needs for itself, by the names of their operations. */
@@ -146,8 +149,7 @@ public final class WorkerObject implements StandIn.Elsewhere {
       }
     }
     // Only a worker that has listed signatures understands one. Those of renamed methods are the host's.
-    String asked = given.overload() == null || type.model().methods().reasons().size() == renamed.size() ? method
-        : Signatures.of(method, given.overload());
+    String asked = given.overload() == null || !hasSignatures ? method : Signatures.of(method, given.overload());
     String id = !object.id().endsWith(PER_CALLER) ? object.id() : object.id() + keyOf(name)
         + (overlaps(call) ? "." + keyOf(call.caller().session() + " " + call.caller().holder()) : "");
     return Arguments.positional(Value.of(id), Value.of(asked), Value.list(args), new DictValue(named));
