@@ -277,4 +277,9 @@ public final class BridgeOptions {
   public BridgeOptions withAddress(String host, int port) {
     return new BridgeOptions(this).setAddress(host, port);
   }
+
+  /** The calls beyond the limit, which a client keeps for other objects while a slow one has all the rest. */
+  int spareCalls() {
+    return callsInFlight / 8;
+  }
 }

@@ -158,6 +158,7 @@ public final class Handshake {
         "cluster", node.isPresent(), "frame", options.frameBytes, "calls", options.callsInFlight);
     Map<Value, Value> more = new LinkedHashMap<>(answer.entries());
     more.put(Value.of(IdempotencyKey.FEATURE), Value.of(true));
+    more.put(Value.of("spare_calls"), Value.of(options.spareCalls()));
     if (request.confirms()) {
       more.put(Value.of("confirms"), Value.of(true));
     }

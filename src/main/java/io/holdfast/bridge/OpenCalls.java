@@ -45,8 +45,8 @@ final class OpenCalls {
 
   /** Whether there is room for another call. */
   boolean mayRead() {
-    return calls.size() < options.callsInFlight && out.owed() <= options.owedBytes && heldAnswers.isEmpty()
-        && !burstWaits;
+    return calls.size() - options.spareCalls() < options.callsInFlight && out.owed() <= options.owedBytes
+        && heldAnswers.isEmpty() && !burstWaits;
   }
 
   /** Sends the call to its object. */
