@@ -73,6 +73,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private boolean confirms;
   private boolean takesIdempotencyKeys;
   private long mostCalls;
+  private long spareCalls;
   private boolean flushWaits;
   private boolean closed;
   private boolean heard;
@@ -155,6 +156,10 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** How many unanswered calls the host accepts at a time. */
   long mostCalls() {
     return mostCalls;
+  }
+
+  long spareCalls() {
+    return spareCalls;
   }
 
   // ---------------------------------------------------------------- input
@@ -324,6 +329,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     confirms = Value.of(true).equals(answer.get("confirms"));
     takesIdempotencyKeys = Value.of(true).equals(answer.get(IdempotencyKey.FEATURE));
     mostCalls = integer(answer, "calls", Long.MAX_VALUE);
+    spareCalls = integer(answer, "spare_calls", 0);
     int frameLimit = (int) Math.min(integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
     decoder.limit(frameLimit);
     out = new FrameOutput(frameLimit);

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.model.call.WaitingBytes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -61,13 +62,14 @@ import org.jetbrains.annotations.ApiStatus;
 public final class BridgePath implements CallPath {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MOST_CALLS = 100_000;
+  private static final int RESERVED_CALLS = 10_000; // beyond those, for the objects that do not have most of them
   private static final long MOST_UNSENT_BYTES = 64 << 20;
   private static final long GRACE_MS = 2_000;
   private static final long GOODBYE_MS = 2_000;
   private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
 
   /** A call that the bridge has not answered yet. */
-  private static final class PendingCall {
+  private static final class PendingCall extends CallLanes.LaneCall {
     private final Call call;
     private final long number; // its reply address, unique even for calls without a callId
     private final long madeMs;
@@ -78,6 +80,7 @@ public final class BridgePath implements CallPath {
     private boolean cancelled;
 
     private PendingCall(Call call, long number, long madeMs) {
+      super(call.target(), call.arguments(), true);
       this.call = call;
       this.number = number;
       this.madeMs = madeMs;
@@ -107,14 +110,13 @@ public final class BridgePath implements CallPath {
 
   // on the context
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
-  private final Map<Long, PendingCall> unsent = new LinkedHashMap<>(); // those of them that wait to be sent, or again
+  private final CallLanes<PendingCall> lanes; // the same calls
   private final Receipts receipts = new Receipts();
   private BridgeLink link; // null while there is no connection
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
   private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
   private BridgeLink.Credentials credentials; // null when the session is lost
   private long nextNumber = BridgeLink.FIRST_CALL;
-  private long mostCalls = MOST_CALLS; // unanswered at one time, as the host said last
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
   private boolean holds; // whether the session may hold a lock or something else
@@ -140,6 +142,7 @@ public final class BridgePath implements CallPath {
     this.address = address;
     this.connected = connected;
     dialer = new BridgeDialer(context, address);
+    lanes = new CallLanes<>(WaitingBytes.ofClients(context.owner()));
   }
 
   /**
@@ -225,7 +228,7 @@ public final class BridgePath implements CallPath {
     pings.clear();
     trouble = null;
     tried = 0;
-    mostCalls = Math.min(MOST_CALLS, opened.mostCalls() - 1);
+    lanes.setPlaces(Math.min(MOST_CALLS, opened.mostCalls() - 1), Math.min(MOST_CALLS, opened.spareCalls()));
     retries.succeeded();
     lastHeardMs = nowMs();
     lastPingMs = lastHeardMs;
@@ -315,32 +318,32 @@ public final class BridgePath implements CallPath {
       ((ClientCall) call).makeAgain();
       return;
     }
-    HoldfastException refusal = refusal(call);
+    PendingCall waiting = new PendingCall(call, nextNumber++, nowMs());
+    HoldfastException refusal = refusal(waiting);
     if (refusal != null) {
       call.fail(refusal);
       return;
     }
-    PendingCall waiting = new PendingCall(call, nextNumber++, nowMs());
     pending.put(waiting.number, waiting);
-    if (!unsent.isEmpty() || !hasRoom()) {
+    if (lanes.add(waiting, canWrite())) {
+      send(waiting);
+    } else {
       waiting.waited = true;
-      unsent.put(waiting.number, waiting);
-    } else if (!send(waiting)) {
-      return;
+      sendUnsent();
     }
     call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
   }
 
-  /** Whether the host takes the latest of the pending calls now. */
-  private boolean hasRoom() {
-    return link != null && pending.size() - unsent.size() <= mostCalls && link.unsentBytes() <= MOST_UNSENT_BYTES;
+  private boolean canWrite() {
+    return link != null && link.unsentBytes() <= MOST_UNSENT_BYTES;
   }
 
   private void sendUnsent() {
-    while (!unsent.isEmpty() && link != null && pending.size() - unsent.size() < mostCalls
-        && link.unsentBytes() <= MOST_UNSENT_BYTES) {
-      PendingCall next = unsent.values().iterator().next();
-      unsent.remove(next.number);
+    while (canWrite()) {
+      PendingCall next = lanes.next();
+      if (next == null) {
+        return;
+      }
       send(next);
     }
   }
@@ -351,7 +354,8 @@ public final class BridgePath implements CallPath {
   }
 
   /** Why the call is refused; null if it is accepted. */
-  private HoldfastException refusal(Call call) {
+  private HoldfastException refusal(PendingCall waiting) {
+    Call call = waiting.call;
     if (closed || closing != null) {
       return new Unavailable("this client is closed");
     }
@@ -361,8 +365,12 @@ public final class BridgePath implements CallPath {
     if (!isOfThisSession(call)) {
       return new Unavailable(call + " did not run: its session was lost before it was sent");
     }
-    return pending.size() < MOST_CALLS ? null : new Unavailable(call + " did not run: " + MOST_CALLS
-        + " calls of this client wait already");
+    if (pending.size() >= MOST_CALLS
+        && (lanes.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
+      return new Unavailable(call + " did not run: " + MOST_CALLS + " calls of this client wait already");
+    }
+    return lanes.hasMemoryFor(waiting) || call instanceof ClientCall ofProgram && ofProgram.request().persists() ? null
+        : lanes.lackOfMemory(call);
   }
 
   private Unavailable notConnected(Call call) {
@@ -379,22 +387,25 @@ public final class BridgePath implements CallPath {
     return call.caller().session() == null || call.caller().session().equals(session);
   }
 
-  /** @return false when it could not be written, and has failed */
-  private boolean send(PendingCall waiting) {
+  /** Fails the call if it cannot be written. */
+  private void send(PendingCall waiting) {
     if (waiting.call.data().idempotencyKey() != null && !link.takesIdempotencyKeys()) {
       String why = address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
-      return refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
+      refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
           : new Unavailable(waiting.call + " did not run: " + why));
+      return;
     }
     long now = nowMs();
     try {
       CallFrames.call(link.out(), waiting.data(), waiting.number, now);
     } catch (FrameOutput.FrameTooLong e) {
-      return refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
+      refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
           + ", the limit of a frame"));
+      return;
     } catch (MalformedValue | IllegalArgumentException e) {
       link.out().abandon();
-      return refuse(waiting, new BadArguments(waiting.call + ": " + e.getMessage()));
+      refuse(waiting, new BadArguments(waiting.call + ": " + e.getMessage()));
+      return;
     }
     if (waiting.sent) {
       repeats(waiting, now);
@@ -405,7 +416,6 @@ public final class BridgePath implements CallPath {
       CallFrames.cancel(link.out(), waiting.number);
     }
     link.flushSoon();
-    return true;
   }
 
   private void repeats(PendingCall waiting, long now) {
@@ -418,11 +428,10 @@ public final class BridgePath implements CallPath {
     }
   }
 
-  private boolean refuse(PendingCall waiting, HoldfastException failure) {
+  private void refuse(PendingCall waiting, HoldfastException failure) {
     pending.remove(waiting.number);
-    unsent.remove(waiting.number);
+    lanes.remove(waiting);
     waiting.call.fail(failure);
-    return false;
   }
 
   private void cancel(PendingCall waiting) {
@@ -453,6 +462,7 @@ public final class BridgePath implements CallPath {
       return;
     }
     pending.remove(number);
+    lanes.remove(answered);
     proved(answered.sentMs);
     Call call = answered.call;
     if (failure != null) {
@@ -635,8 +645,8 @@ public final class BridgePath implements CallPath {
     } else {
       receipts.forget();
     }
-    unsent.clear();
-    unsent.putAll(pending); // the oldest first, and no more than this host takes
+    pending.values().forEach(lanes::remove);
+    pending.values().forEach(again -> lanes.add(again, false)); // the oldest first, and no more than this host takes
     sendUnsent();
     moving.forEach(ClientCall::makeAgain);
   }
@@ -644,8 +654,8 @@ public final class BridgePath implements CallPath {
   /** The calls that have waited without a session. */
   private List<ClientCall> takeAll() {
     List<ClientCall> calls = pending.values().stream().map(waiting -> (ClientCall) waiting.call).toList();
+    pending.values().forEach(lanes::remove);
     pending.clear();
-    unsent.clear();
     return calls;
   }
 
@@ -712,11 +722,12 @@ public final class BridgePath implements CallPath {
         && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
             ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
             : new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + address));
-    if (!unsent.isEmpty()) {
+    if (!lanes.waiting().isEmpty()) {
       failWhere(waiting -> !waiting.sent && now - waiting.madeMs >= address.patienceMs(), waiting -> link == null
           ? notConnected(waiting.call) : new Unavailable(waiting.call + " did not run: it has waited for "
-          + address.patienceMs() + " ms, because " + address + " has " + (pending.size() - unsent.size())
+          + address.patienceMs() + " ms, because " + address + " has " + lanes.inFlight()
           + " unanswered calls, its limit"));
+      sendUnsent();
     }
   }
 

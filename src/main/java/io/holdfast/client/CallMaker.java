@@ -17,6 +17,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.TraceContext;
+import io.holdfast.model.call.WaitingBytes;
 import io.holdfast.object.Clock;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.value.BoolValue;
@@ -61,7 +62,8 @@ final class CallMaker {
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
     this.path = path;
-    window = path.isLocal() && path.repeats() ? new CallWindow().closedUntil(path.opened()) : null;
+    window = path.isLocal() && path.repeats()
+        ? new CallWindow(this, WaitingBytes.ofClients(vertx)).closedUntil(path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
@@ -245,13 +247,20 @@ final class CallMaker {
       return;
     }
     if (window == null) {
-      sendNow(target, request, deadline);
+      send(callOf(target, request, deadline));
     } else {
-      window.enter(!request.waits(), () -> sendNow(target, request, path.deadlineToSend(deadline)));
+      window.enter(new CallWindow.WindowCall(target, request, deadline));
     }
   }
 
-  private void sendNow(CallTarget target, CallRequest request, long deadline) {
+  /** Numbers a call that leaves the window. It must then be sent or failed. */
+  ClientCall callOf(CallWindow.WindowCall leaving) {
+    ClientCall call = callOf(leaving.target, leaving.request, path.deadlineToSend(leaving.deadlineMs));
+    call.inWindow = leaving;
+    return call;
+  }
+
+  private ClientCall callOf(CallTarget target, CallRequest request, long deadline) {
     CallTerms terms = request.terms();
     Caller caller = path.repeats() // its session may be another by now
         ? numbers.next(path.session(), request.holder().holder()) : request.holder();
@@ -265,7 +274,7 @@ final class CallMaker {
       terms.taker().sends(call);
     }
     lostHolds.tellOverdue();
-    path.call(call);
+    return call;
   }
 
   /** Makes a call in the present session that was never sent in its own. */
@@ -350,8 +359,8 @@ final class CallMaker {
   /** A numbered call has its answer: no object has to keep it any longer. */
   void answered(ClientCall call) {
     numbers.answered(call.caller().callId());
-    if (window != null && !call.request().waits()) {
-      window.left();
+    if (call.inWindow != null) {
+      window.left(call.inWindow);
     }
   }
 

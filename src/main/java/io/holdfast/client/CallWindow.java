@@ -1,25 +1,54 @@
 package io.holdfast.client;
 
 import io.vertx.core.Future;
-import java.util.ArrayDeque;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.call.WaitingBytes;
+import java.util.List;
 
 /**
- * Lets a program make any number of calls at once: it sends some, and the others in their order when those are
- * answered. An object keeps an answer until a later call confirms it, and keeps a limited number.
+ * Lets a program in a cluster make many calls at once: it sends some, and the others when those are answered. An
+ * object keeps an answer until a later call confirms it, and keeps a limited number.
  *
- * <p>Calls that may wait in their object are not counted, because they may wait for ever. Thread-safe.
+ * <p>Calls that may wait in their object take no place, because they may wait for ever. Thread-safe.
  */
 final class CallWindow {
   /** How many calls are under way at a time; fewer than the answers that an object keeps by default. */
   static final int WIDTH = 4_096;
+  private static final int SPARE = 512;
+  /** How often the waiting calls are checked for deadlines and cancellations. */
+  private static final long SWEEP_MS = 100;
 
-  private record Waiting(boolean counts, Runnable send) {
+  /** A call that gets its number when it leaves. */
+  static final class WindowCall extends CallLanes.LaneCall {
+    final CallTarget target;
+    final CallRequest request;
+    final long deadlineMs;
+
+    WindowCall(CallTarget target, CallRequest request, long deadlineMs) {
+      super(target, request.arguments(), !request.waits());
+      this.target = target;
+      this.request = request;
+      this.deadlineMs = deadlineMs;
+    }
+
+    private boolean isCancelled() {
+      return request.terms().cancel() != null && request.terms().cancel().isGiven();
+    }
   }
 
+  private final CallMaker calls;
   // guarded by this
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-  private int underWay;
+  private final CallLanes<WindowCall> lanes;
   private boolean sending; // some thread sends those that have waited
+  private boolean willSweep;
+
+  CallWindow(CallMaker calls, WaitingBytes memory) {
+    this.calls = calls;
+    lanes = new CallLanes<>(memory);
+    lanes.setPlaces(WIDTH, SPARE);
+  }
 
   /** Sends nothing until the future is complete. Call this before the first call enters. */
   CallWindow closedUntil(Future<?> opened) {
@@ -32,43 +61,76 @@ final class CallWindow {
     return this;
   }
 
-  /** @param send is run now or later, on any thread */
-  void enter(boolean counts, Runnable send) {
+  /** Sends the call now or later, on any thread, or refuses it. */
+  void enter(WindowCall call) {
+    boolean isAdmitted;
+    boolean goesNow;
     synchronized (this) {
-      if (sending || !waiting.isEmpty() || counts && underWay >= WIDTH) {
-        waiting.add(new Waiting(counts, send));
+      isAdmitted = call.request.persists() || lanes.hasMemoryFor(call);
+      goesNow = isAdmitted && lanes.add(call, !sending);
+      if (isAdmitted && !goesNow && !beginSending()) {
+        planSweep();
         return;
       }
-      underWay += counts ? 1 : 0;
     }
-    send.run();
+    if (goesNow) {
+      calls.send(calls.callOf(call));
+    } else if (isAdmitted) {
+      sendWaiting();
+    } else {
+      ClientCall refused = calls.callOf(call);
+      refused.fail(lanes.lackOfMemory(refused));
+    }
   }
 
-  /** A call that counts was answered. */
-  void left() {
+  /** The call was answered. */
+  void left(WindowCall call) {
     synchronized (this) {
-      underWay--;
-      if (sending) {
+      lanes.remove(call);
+      if (lanes.waiting().isEmpty() || !beginSending()) {
         return;
       }
-      sending = true;
     }
     sendWaiting();
   }
 
+  private boolean beginSending() {
+    boolean isFirst = !sending;
+    sending = true;
+    return isFirst;
+  }
+
   private void sendWaiting() {
-    for (Waiting next = next(); next != null; next = next()) {
-      next.send.run();
+    for (WindowCall next = next(); next != null; next = next()) {
+      calls.send(calls.callOf(next));
     }
   }
 
-  private synchronized Waiting next() {
-    Waiting next = waiting.peek();
-    if (next == null || next.counts && underWay >= WIDTH) {
-      sending = false;
-      return null;
+  private synchronized WindowCall next() {
+    WindowCall next = lanes.next();
+    sending = next != null;
+    planSweep();
+    return next;
+  }
+
+  private void planSweep() {
+    willSweep = willSweep || !lanes.waiting().isEmpty() && calls.schedule(SWEEP_MS, this::sweep);
+  }
+
+  private void sweep() {
+    long nowMs = calls.nowMs();
+    List<WindowCall> over;
+    synchronized (this) {
+      over = lanes.waiting().stream()
+          .filter(each -> !each.request.persists() && (each.deadlineMs < nowMs || each.isCancelled())).toList();
+      over.forEach(lanes::remove);
+      willSweep = false;
+      planSweep();
     }
-    underWay += next.counts ? 1 : 0;
-    return waiting.poll();
+    for (WindowCall each : over) {
+      ClientCall call = calls.callOf(each);
+      call.fail(each.isCancelled() ? new Cancelled(call + " was cancelled before it was sent")
+          : new Timeout("the deadline of " + call + " passed before it ran, behind earlier calls of this client"));
+    }
   }
 }

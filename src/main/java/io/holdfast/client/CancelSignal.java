@@ -55,6 +55,10 @@ final class CancelSignal {
     stream.fail(new Cancelled("the signal of the actor's proxy has cancelled the read"));
   }
 
+  boolean isGiven() {
+    return signal.isComplete();
+  }
+
   /** How many calls it would cancel. */
   int size() {
     return underWay.size();

@@ -26,6 +26,7 @@ final class ClientCall extends Call {
   private final CallMaker calls;
   private final CallRequest request;
   private final boolean knowsOfLoss;
+  CallWindow.WindowCall inWindow; // null unless it has passed one
   private Object converted;
   private Consumer<Runnable> confirmation; // null if the host does not wait for one
   private boolean repeated;

@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -38,7 +39,7 @@ final class CallChecks {
               + "new reference by name to use the present one"));
     }
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
-      throw TurnQueue.passedBeforeItRan(call);
+      throw unlessRepeat(call, TurnQueue.passedBeforeItRan(call));
     }
     if (call.idempotencyKey() != null && !(live.object instanceof UserObject)) {
       throw IdempotencyKey.refusalOf(call);
@@ -47,6 +48,16 @@ final class CallChecks {
     if (refusal != null) {
       throw refusal;
     }
+  }
+
+  /** Returns the refusal, which says that the call did not run, unless an earlier copy of the call has. */
+  HoldfastException unlessRepeat(Call call, HoldfastException refusal) {
+    Caller caller = call.caller();
+    ObjectSession known = caller.repeatable() ? sessions.find(caller.session()) : null;
+    boolean hasBegun = known != null && call.sender() instanceof Sender.Client && caller.callId() <= known.highestSeen()
+        && (known.find(caller.callId()) != null || turn.turns().originalOf(call) != null);
+    return !hasBegun ? refusal : new Unknown(call + " has run, or still runs. Its answer was lost, and its repeat has "
+        + "not reached the object in time; look at the object before you call again");
   }
 
   /** @throws HoldfastException when the journal, the memory or a quota has no room for what the operation may do */
@@ -121,7 +132,7 @@ final class CallChecks {
     }
     // The earliest message of actors always runs: only then can the answers of the later ones be forgotten.
     if (caller.callId() > caller.floor() || !(call.sender() instanceof Sender.Outbox)) {
-      sessions.requireRoom(session);
+      sessions.requireRoom(session, caller);
     }
     return false;
   }
@@ -164,6 +175,15 @@ final class CallChecks {
     turn.answers().add(repeat, answer.result,
         repeat.sender() instanceof Sender.OtherOutbox ? KeptFailures.wrap(answer.failure) : answer.failure);
     return true;
+  }
+
+  /** Whether the call repeats one that has given up the turn, and still runs. It then gets the same answer. */
+  boolean joinsOverlapping(Call repeat) {
+    Call original = turn.turns().originalOf(repeat);
+    if (original != null) {
+      original.joinedBy(repeat);
+    }
+    return original != null;
   }
 
   private static boolean joinsParked(Call repeat, ObjectSession session) {

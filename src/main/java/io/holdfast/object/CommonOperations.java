@@ -134,7 +134,7 @@ final class CommonOperations implements ServedOperations {
     details.put(Value.of("durability"), Value.of(live.host.journal().durable() ? "journal" : "memory"));
     details.put(Value.of("facts"), Value.of(turn.shownNumber()));
     details.put(Value.of("waiting"), Value.of(turn.parked().present() - turn.watching()
-        + (live.object.threads() == null ? 0 : live.object.threads().waiting())));
+        + turn.turns().countOverlapping()));
     details.put(Value.of("watching"), Value.of(turn.watching()));
     if (expiry.isSet()) {
       details.put(Value.of("expires_in_ms"), Value.of(expiry.leftMs()));

@@ -2,7 +2,6 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Call;
-import io.holdfast.model.Caller;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
@@ -106,9 +105,7 @@ public final class MethodThreads {
         if (run.session() != null && host.sessions().isAway(run.session())) {
           callerLeft(run.session());
         }
-        turns.release();
-        turns.begin();
-        turns.drain();
+        turns.stepAside(run.call);
       }
     });
   }
@@ -139,21 +136,8 @@ public final class MethodThreads {
         + "give \"*\" as the method to expose.", sinceMs, (int) turns.calls().count()));
   }
 
-  /** Whether the call repeats one that still runs. It then gets the same answer. */
-  boolean joins(Call repeat) {
-    Caller caller = repeat.caller();
-    Optional<Call> original = running.keySet().stream().filter(each -> caller.repeatable()
-        && each.caller().callId() == caller.callId() && caller.session().equals(each.caller().session())).findAny();
-    original.ifPresent(first -> first.joinedBy(repeat));
-    return original.isPresent();
-  }
-
   void finish(Call call) {
     running.remove(call);
-  }
-
-  int waiting() {
-    return (int) running.values().stream().filter(run -> !run.hasTurn).count();
   }
 
   /** Interrupts the session's waiting calls, so that they take nothing that nobody would receive. */
@@ -162,12 +146,10 @@ public final class MethodThreads {
         .forEach(run -> run.interrupt("its caller had lost its connection; call it again"));
   }
 
-  /** The object has ended. Returns the calls that were waiting. */
-  List<Call> end() {
-    List<Call> waiting = running.values().stream().filter(run -> !run.hasTurn).map(run -> run.call).toList();
+  /** The object has ended. */
+  void end() {
     running.values().forEach(run -> run.interrupt(null));
     running.clear();
-    return waiting;
   }
 
   /** One call on its thread. */

@@ -1,5 +1,7 @@
 package io.holdfast.object;
 
+import io.holdfast.model.call.WaitingBytes;
+
 /**
  * The limits of each object. A call beyond a limit is refused.
  *
@@ -10,6 +12,7 @@ package io.holdfast.object;
 public final class ObjectLimits {
   private static final long YEAR_MS = 365 * 24 * 60 * 60 * 1_000L;
 
+  final WaitingBytes queuedBytes = new WaitingBytes(); // of all objects with these limits, which is one host
   private volatile int parkedCalls = 100_000; // these three may change while the host runs
   private volatile int queuedCalls = 100_000;
   private volatile long idempotencyMs = 24 * 60 * 60 * 1_000L;

@@ -3,7 +3,6 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.error.HoldfastException.ObjectGone;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.CommonFact.Expired;
@@ -59,6 +58,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** The place of an object that nobody uses. */
   static final int NOT_IN_USE = -1;
 
+  /** Under overload, each call begins just before its deadline. Without more time, all would end as Unknown. */
+  private static final long LATE_START_MS = 250;
   private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
@@ -86,7 +87,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     this.live = new LiveObject(name, incarnation, type, options, object, host, this::breakOff);
     this.object = object;
     this.host = host;
-    this.turns = new TurnQueue(live, this::run);
+    this.turns = new TurnQueue(live, this::run, this::unlessRepeat);
     SessionNotes notes = new SessionNotes(host.journal().durable());
     this.sessions = new ObjectSessions(live, notes, this);
     this.turn = new Turn(live, turns, sessions, notes, this::inTurn);
@@ -133,21 +134,18 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Runs the call, or queues it behind the one that is running. */
   public void call(Call call) {
-    if (!turns.isBusy()) {
-      turns.begin();
-      run(call);
-      turns.drain();
-    } else if (!live.hasEnded() && object instanceof UserObject<?> user && user.answersBesideTurns(call)) {
+    if (turns.isBusy() && !live.hasEnded() && object instanceof UserObject<?> user && user.answersBesideTurns(call)) {
       return;
     } else if (turns.pending() != null && !isInBatch() && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
       decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
       turn.close();
-    } else if (turns.size() >= host.limits().getQueuedCalls()) {
-      call.fail(new Unavailable("'" + live.name + "' has " + turns.size()
-          + " queued calls, the limit; try again later"));
     } else {
-      turns.add(call);
+      turns.call(call);
     }
+  }
+
+  private HoldfastException unlessRepeat(Call call, HoldfastException refusal) {
+    return checks.unlessRepeat(call, refusal);
   }
 
   private boolean mayLookMeanwhile(Call call) {
@@ -253,11 +251,14 @@ public final class ObjectRuntime implements SessionLedger.Member {
       }
       // A repeat would find nothing to cancel.
       if (!operation.name().equals(CommonNames.CANCEL) || !isCommon(operation)) {
-        if (checks.answersRepeat(call, operation) || object.threads() != null && object.threads().joins(call)
+        if (checks.answersRepeat(call, operation) || checks.joinsOverlapping(call)
             || call.idempotencyKey() != null && checks.answersByKey(call, operation)) {
           return;
         }
         checks.requireRoom(call, operation);
+        if (turns.overlapping() != null && object.isReentrant() && !isCommon(operation)) {
+          turns.overlapping().requireRoom(call);
+        }
       }
       checks.passGuard(call, operation);
     } catch (PageFault fault) {
@@ -361,9 +362,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** A class answers later: hold every other operation back until it does. */
   private void await(Call call, OperationModel operation, Future<?> future) {
+    long graceMs = isOfPlainClass() && object.threads() == null ? Math.min(turns.waitedMs() / 2, LATE_START_MS) : 0;
     turns.hold(call);
     Clock.Timer deadline = call.deadlineMs() == Call.NO_DEADLINE || object.keepsDeadlines() ? null
-        : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()), () -> {
+        : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()) + graceMs, () -> {
           if (object.threads() != null) {
             call.cancel(); // which interrupts a method that waits
           }
@@ -376,7 +378,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       if (turns.pending() == call) {
         completeHeld(call, () -> ran(call, operation, future));
         turns.drain();
-      } else if (object.threads() != null) { // it has given up the turn while it waited
+      } else if (object.isReentrant() && turns.isBusy()) { // the queued calls may be waiting for the end of this one
+        runTurn(() -> ran(call, operation, future));
+      } else if (turns.overlapping() != null) {
         inTurn(() -> ran(call, operation, future));
       } // else it has failed with the end of the object, and may be on its way to the next leader
     }));
@@ -385,6 +389,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private void ran(Call call, OperationModel operation, Future<?> outcome) {
     if (object.threads() != null) {
       object.threads().finish(call);
+    }
+    if (turns.overlapping() != null) {
+      turns.overlapping().remove(call);
     }
     turn.inNameOf(call, () -> turn.ran(call, operation, outcome));
   }
@@ -675,7 +682,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
       turns.release();
     }
     if (object.threads() != null) {
-      object.threads().end().forEach(this::failRunning);
+      object.threads().end();
+    }
+    for (Call each : turns.overlapping() == null ? List.<Call>of() : List.copyOf(turns.overlapping().all())) {
+      turns.overlapping().remove(each);
+      failRunning(each);
     }
     parked.failAll(reason);
     turn.breakOff(reason);
@@ -688,8 +699,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   private void drop(Call call) {
-    CallNumber caller = call.caller().repeatable()
-        ? new CallNumber(call.caller().session(), call.caller().callId()) : null;
+    CallNumber caller = OverlappingCalls.numberOf(call);
     if (caller != null) {
       host.sessions().dropped(caller.session(), caller.callId());
     }
@@ -723,7 +733,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   void dropIfIdle(long sinceMs) {
     if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs
-        && (object.threads() == null || object.threads().waiting() == 0)) {
+        && turns.countOverlapping() == 0) {
       keepEnd(null, null);
       host.drop();
       end(HoldfastException.about(live.name, false,

@@ -27,6 +27,11 @@ import java.util.stream.Stream;
  * the answers that they may ask for again.
  */
 final class ObjectSessions {
+  /** A client that lists so many open calls cannot raise its floor before some slow object has answered. */
+  private static final int FULL_OPEN = 256;
+  /** It may have more answers here meanwhile, or the slow object would stop this one, too. */
+  private static final int TIMES_IF_STUCK = 100;
+
   private final LiveObject live;
   private final SessionNotes notes;
   private final SessionLedger.Member member;
@@ -94,8 +99,11 @@ final class ObjectSessions {
   }
 
   /** @throws Unavailable when the session has too many answers here that it has not acknowledged */
-  void requireRoom(ObjectSession session) {
-    int most = live.host.limits().getAnswersPerSession();
+  void requireRoom(ObjectSession session, Caller caller) {
+    long most = live.host.limits().getAnswersPerSession();
+    if (caller.open() != null && caller.open().length >= FULL_OPEN && !live.host.shortOfMemory()) {
+      most *= TIMES_IF_STUCK;
+    }
     if (session.size() >= most) {
       session.sweep();
     }

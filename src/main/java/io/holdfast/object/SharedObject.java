@@ -47,6 +47,11 @@ public abstract class SharedObject<F> {
   boolean serves; // false while facts are replayed, and in a copy
   List<KeptTimes> keptTimes = List.of(); // few objects have any
 
+  /** Whether other calls run while the Future of a method is pending. */
+  boolean isReentrant() {
+    return false;
+  }
+
   /** Null unless methods of the object have run on threads of their own. */
   MethodThreads threads() {
     return null;

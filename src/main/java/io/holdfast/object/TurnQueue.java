@@ -1,39 +1,65 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
+import io.holdfast.model.call.Sender;
+import io.holdfast.model.call.WaitingBytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Lets one turn of an object run at a time. While one runs, or while the {@code Future} of a plain class or the disk
- * is awaited, the next ones wait here in the order in which they came.
+ * is awaited, the next ones wait here in the order in which they came. They also wait when a user's code has used up
+ * its {@link TimeSlice}, until the others on the event loop have had theirs.
  */
 final class TurnQueue {
   /** Turns run in a row before others on the same event loop get theirs. */
   private static final int TURNS_IN_A_ROW = 256;
   /** Most waits for the disk are shorter, and not worth a timer for the deadline of each queued call. */
   private static final int USUAL_DISK_MS = 50;
+  /** While the object gives way, the deadlines of its queued calls are checked so often. */
+  private static final int SWEEP_MS = 100;
+  private static final int GIVEN_UP_PART = 8;
+  private static final long NOT_QUEUED = Long.MIN_VALUE;
 
   private final LiveObject live;
   private final Consumer<Call> runner;
+  private final BiFunction<Call, HoldfastException, HoldfastException> refusals;
+  private final TimeSlice slice; // null for built-in types, whose calls cost no more than reading the clock
+  private OverlappingCalls overlapping; // null until a call has given up the turn
   private ArrayDeque<Runnable> queued; // null while there are none
-  private int unwatched; // the calls that were queued without mayWait are among so many at the end
+  private Map<CallNumber, Call> numbered; // the queued calls that may be repeated; null if there is no queue
+  private long bytes; // of the queued calls
+  private int givenUp; // queued calls that have their answer
+  private long sinceMsOfRunning = NOT_QUEUED;
+  private long sweptMs = Long.MIN_VALUE;
+  private int unwatched; // the calls that were queued without a watch are among so many at the end
   private boolean turning;
   private boolean resumes;
   private boolean awaitsDisk;
   private Call pending; // a class's Future is awaited: nothing else may run
 
-  /** @param runner runs a call whose turn has come */
-  TurnQueue(LiveObject live, Consumer<Call> runner) {
+  /**
+   * @param runner runs a call whose turn has come
+   * @param refusals see {@link CallChecks#unlessRepeat}
+   */
+  TurnQueue(LiveObject live, Consumer<Call> runner, BiFunction<Call, HoldfastException, HoldfastException> refusals) {
+    this.refusals = refusals;
+    slice = live.object.getClass().getName().startsWith("io.holdfast.types.") ? null : new TimeSlice();
     this.live = live;
     this.runner = runner;
   }
@@ -63,9 +89,7 @@ final class TurnQueue {
 
   /** The calls that wait for their turn, the next one first. */
   Stream<UserObject.Queued> calls() {
-    return Stream.ofNullable(queued).flatMap(ArrayDeque::stream).filter(QueuedCall.class::isInstance)
-        .map(QueuedCall.class::cast).filter(waiting -> !waiting.call.isAnswered())
-        .map(waiting -> new UserObject.Queued(waiting.call, waiting.sinceMs));
+    return queuedCalls().map(waiting -> new UserObject.Queued(waiting.call, waiting.sinceMs));
   }
 
   private void add(Runnable turn) {
@@ -76,12 +100,70 @@ final class TurnQueue {
     unwatched = Math.min(unwatched + 1, queued.size());
   }
 
-  /** Queues the call, unless it would wait for ever: then it is refused. */
-  void add(Call call) {
-    QueuedCall queuedCall = new QueuedCall(call);
-    if (!isHeld() || queuedCall.mayWait()) {
-      add(queuedCall);
+  /** Runs the call, or queues it. It is refused if there is no room, or if it would wait for ever. */
+  void call(Call call) {
+    if (!isBusy() && !mustGiveWay()) {
+      begin();
+      runTimed(call);
+      drain();
+      return;
     }
+    long its = WaitingBytes.of(call.arguments());
+    HoldfastException full = lackOfRoom(call, its);
+    // A quick object is behind only because it gives way, and must not refuse a burst for that.
+    boolean catchesUp = full != null && !turning && !isHeld() && slice != null && !slice.isSlow();
+    if (full != null && !catchesUp) {
+      Call original = numbered == null ? null : numbered.get(OverlappingCalls.numberOf(call));
+      if (original != null) { // which is going to run
+        original.joinedBy(call);
+      } else {
+        call.fail(refusals.apply(call, full));
+      }
+      return;
+    }
+    QueuedCall queuedCall = new QueuedCall(call, its);
+    add(queuedCall);
+    if (isHeld()) {
+      queuedCall.watch();
+    } else if (catchesUp) {
+      runSlice();
+    } else if (!isBusy()) {
+      drainLater();
+    }
+  }
+
+  private HoldfastException lackOfRoom(Call call, long its) {
+    ObjectLimits limits = live.host.limits();
+    if (size() - givenUp >= limits.getQueuedCalls() && (slice == null || turning || isHeld())) {
+      return new Unavailable("'" + live.name + "' has " + (size() - givenUp) + " queued calls, the limit; try again "
+          + "later");
+    }
+    return limits.queuedBytes.admits(its, bytes) || call.sender() instanceof Sender.Outbox ? null
+        : limits.queuedBytes.refusal(call, "its host");
+  }
+
+  private Stream<QueuedCall> queuedCalls() {
+    return Stream.ofNullable(queued).flatMap(ArrayDeque::stream).filter(QueuedCall.class::isInstance)
+        .map(QueuedCall.class::cast).filter(waiting -> !waiting.hasLeft && !waiting.call.isAnswered());
+  }
+
+  private void runTimed(Call call) {
+    if (slice == null) {
+      runner.accept(call);
+    } else {
+      long beganMs = live.host.clock().nowMs();
+      runner.accept(call);
+      charge(live.host.clock().nowMs() - beganMs);
+    }
+  }
+
+  /** A user's code has had the event loop for so long, or may have. */
+  void charge(long ms) {
+    slice.charge(ms);
+  }
+
+  private boolean mustGiveWay() {
+    return slice != null && slice.isOver() && !live.hasEnded() && live.host.codeContext() != null;
   }
 
   /** Runs the turn, or queues it. */
@@ -104,7 +186,7 @@ final class TurnQueue {
   void drain() {
     int left = TURNS_IN_A_ROW;
     while (!isHeld() && queued != null && !queued.isEmpty()) {
-      if (left-- == 0) {
+      if (left-- == 0 || mustGiveWay()) {
         drainLater();
         break;
       }
@@ -112,17 +194,38 @@ final class TurnQueue {
     }
     if (queued != null && queued.isEmpty()) {
       queued = null;
+      numbered = null;
     }
     turning = false;
   }
 
   /** Runs what is queued after the present task of the event loop. */
   void drainLater() {
-    if (queued != null) {
+    if (queued != null && !resumes) {
       resumes = true;
-      live.host.run(this::resume);
+      if (mustGiveWay()) {
+        LoopRounds.giveWay(live.host, this::resumeWithNewSlice);
+      } else {
+        live.host.run(this::resume);
+      }
     }
     turning = false;
+  }
+
+  private void resumeWithNewSlice() {
+    long nowMs = live.host.clock().nowMs();
+    if (nowMs - SWEEP_MS >= sweptMs) {
+      sweptMs = nowMs;
+      queuedCalls().filter(waiting -> waiting.call.deadlineMs() <= nowMs).toList().forEach(QueuedCall::timeOut);
+    }
+    resumes = false;
+    runSlice();
+  }
+
+  private void runSlice() {
+    slice.renew();
+    begin();
+    drain();
   }
 
   private void resume() {
@@ -139,7 +242,7 @@ final class TurnQueue {
 
   /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
   void repeatAfter(PageFault fault, Call call) {
-    runFirstAfter(fault, new QueuedCall(call));
+    runFirstAfter(fault, new QueuedCall(call, 0));
   }
 
   /** Holds all turns back until the disk has answered. Then this one runs first, unless the disk has failed. */
@@ -158,10 +261,10 @@ final class TurnQueue {
       if (awaitsDisk) {
         awaitsDisk = false;
         begin();
-        if (done.failed() && queued.removeFirst() instanceof QueuedCall waiting) {
-          waiting.leaveQueue().fail(Failures.of(done.cause()));
+        if (done.failed() && queued.removeFirst() instanceof QueuedCall waiting && waiting.takeOut()) {
+          waiting.call.fail(Failures.of(done.cause()));
         }
-        resume();
+        drain();
       }
     }));
   }
@@ -176,12 +279,46 @@ final class TurnQueue {
       }
     }
     for (int i = latestFirst.size() - 1; i >= 0; i--) {
-      latestFirst.get(i).mayWait(); // else it is answered
+      latestFirst.get(i).watch();
     }
   }
 
   void release() {
     pending = null;
+  }
+
+  /** Lets other calls run while this one goes on. Does nothing unless it holds the turn. */
+  void stepAside(Call call) {
+    if (pending == call) {
+      overlapping = overlapping == null ? new OverlappingCalls(live.host.limits()) : overlapping;
+      overlapping.add(call);
+      release();
+      begin();
+      drain();
+    }
+  }
+
+  /** The calls that have stepped aside; null if none ever has. */
+  OverlappingCalls overlapping() {
+    return overlapping;
+  }
+
+  int countOverlapping() {
+    return overlapping == null ? 0 : overlapping.all().size();
+  }
+
+  /** Null unless the call repeats one whose method has begun, and not finished. */
+  Call originalOf(Call repeat) {
+    if (pending != null && repeat.caller().repeatable()
+        && OverlappingCalls.numberOf(repeat).equals(OverlappingCalls.numberOf(pending))) {
+      return pending;
+    }
+    return overlapping == null ? null : overlapping.originalOf(repeat);
+  }
+
+  /** For how long the call that begins now was queued. */
+  long waitedMs() {
+    return sinceMsOfRunning == NOT_QUEUED ? 0 : live.host.clock().nowMs() - sinceMsOfRunning;
   }
 
   /** Nothing is awaited any more: what is queued is run, to be refused. */
@@ -201,65 +338,99 @@ final class TurnQueue {
   private final class QueuedCall implements Runnable {
     private final Call call;
     private final long sinceMs = live.host.clock().nowMs();
-    private boolean begun;
+    private final long itsBytes;
+    private boolean hasLeft; // to run, or with a refusal
     private Clock.Timer deadline;
 
-    QueuedCall(Call call) {
+    QueuedCall(Call call, long itsBytes) {
       this.call = call;
+      this.itsBytes = itsBytes;
+      count(itsBytes);
+      if (call.caller().repeatable()) {
+        numbered = numbered == null ? new HashMap<>(4) : numbered;
+        numbered.put(OverlappingCalls.numberOf(call), call);
+      }
       call.onCancel(() -> live.host.run(this::cancel));
+    }
+
+    private void count(long more) {
+      bytes += more;
+      live.host.limits().queuedBytes.add(more);
     }
 
     /**
      * The operation that runs is awaited and may take long. From now on the deadline of this call is watched; otherwise
-     * it is checked when the call's turn comes.
-     *
-     * @return false when the awaited operation led to this call, which has been refused
+     * it is checked when the call's turn comes. The call is refused if the awaited operation led to it.
      */
-    boolean mayWait() {
-      Origin awaited = live.object.origin();
+    void watch() {
+      Origin awaited = live.object.isReentrant() ? null : live.object.origin();
       String way = call.origin() == null || awaited == null ? null : call.origin().wayFrom(awaited);
       if (way != null) {
-        call.fail(new Denied(call + " was refused because it would wait for ever: " + way + " -> " + live.name + ". '"
+        refuse(new Denied(call + " was refused because it would wait for ever: " + way + " -> " + live.name + ". '"
             + live.name + "' runs one operation at a time, and the one that led to this call is not finished. Return "
             + "from it first and call afterwards, or call the method on 'this'"));
-        return false;
+      } else if (deadline == null && !hasLeft && call.deadlineMs() != Call.NO_DEADLINE) {
+        deadline = live.host.clock().after(Math.max(1, call.deadlineMs() - live.host.clock().nowMs()), this::timeOut);
       }
-      watchDeadline();
-      return true;
     }
 
-    private void watchDeadline() {
-      if (deadline == null && call.deadlineMs() != Call.NO_DEADLINE) {
-        deadline = live.host.clock().after(Math.max(1, call.deadlineMs() - live.host.clock().nowMs()), () -> {
-          if (!begun) {
-            Timeout late = passedBeforeItRan(call);
-            String ahead = live.object instanceof UserObject<?> user ? user.awaitedLabel() : null;
-            call.fail(ahead == null ? late : new Timeout(late.getMessage() + ", behind the operation " + ahead));
-          }
-        });
+    void timeOut() {
+      Timeout late = passedBeforeItRan(call);
+      String ahead = live.object instanceof UserObject<?> user ? user.awaitedLabel() : null;
+      refuse(ahead == null ? late : new Timeout(late.getMessage() + ", behind the operation " + ahead));
+    }
+
+    private void cancel() {
+      if (!hasLeft) {
+        refuse(new Cancelled(call + " was cancelled before it ran"));
+      } else {
+        call.cancel(); // it may be parked by now; when it has run, it keeps its answer
+      }
+    }
+
+    /** Behind a method that hangs, such calls would pile up. They are removed together, to keep that cheap. */
+    private void refuse(HoldfastException why) {
+      if (!hasLeft) {
+        leave();
+        if (++givenUp > size() / GIVEN_UP_PART) {
+          Runnable first = queued.peek(); // which the disk may be awaited for
+          int before = size();
+          queued.removeIf(each -> each != first && each instanceof QueuedCall other && other.hasLeft);
+          givenUp -= before - size();
+        }
+        call.fail(refusals.apply(call, why));
       }
     }
 
     @Override
     public void run() {
-      runner.accept(leaveQueue());
+      if (takeOut()) {
+        sinceMsOfRunning = sinceMs;
+        runTimed(call);
+        sinceMsOfRunning = NOT_QUEUED;
+      }
     }
 
-    Call leaveQueue() {
-      begun = true;
+    /** It was removed from the queue. Returns false if it has been refused. */
+    boolean takeOut() {
+      if (hasLeft) {
+        givenUp--;
+        return false;
+      }
+      leave();
+      return true;
+    }
+
+    private void leave() {
+      hasLeft = true;
+      count(-itsBytes);
+      if (numbered != null) {
+        numbered.remove(OverlappingCalls.numberOf(call), call);
+      }
       if (deadline != null) {
         deadline.stop();
       }
       call.onCancel(null);
-      return call;
-    }
-
-    private void cancel() {
-      if (begun) {
-        call.cancel(); // it may be parked by now; when it has run, it keeps its answer
-      } else {
-        call.fail(new Cancelled(call + " was cancelled before it ran"));
-      }
     }
   }
 }

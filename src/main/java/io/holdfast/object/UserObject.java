@@ -209,6 +209,26 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return null;
   }
 
+  @Override
+  protected boolean isReentrant() {
+    return false;
+  }
+
+  /** Lets other calls run while the Future of this one is pending. Callable from any thread. */
+  protected final void stepAside(Call call) {
+    host().run(() -> turn().turns().stepAside(call));
+  }
+
+  /** The call whose Future is awaited, and which holds the turn; null if there is none. */
+  protected final Call awaitedCall() {
+    return turn().turns().pending();
+  }
+
+  /** Callbacks of the user's code may have had the event loop for so long. */
+  protected final void chargeLoop(long ms) {
+    turn().turns().charge(ms);
+  }
+
   /** Of the latest operation. */
   protected final OperationContext operationContext() {
     return context;

@@ -7,6 +7,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,10 +30,16 @@ public final class LocalCluster implements AutoCloseable {
   private final byte[] secret = new byte[32];
   private final List<Vertx> started = new ArrayList<>();
   private final List<Path> directories = new ArrayList<>();
+  private final VertxOptions ofNodes;
   private boolean begun;
   private int seedPort;
 
   public LocalCluster() {
+    this(new VertxOptions());
+  }
+
+  public LocalCluster(VertxOptions ofNodes) {
+    this.ofNodes = ofNodes;
     new SecureRandom().nextBytes(secret);
   }
 
@@ -54,7 +61,8 @@ public final class LocalCluster implements AutoCloseable {
 
   /** A Vert.x instance of the cluster, without a host. */
   public Vertx vertx() {
-    Vertx vertx = await(Cluster.join(options(seedPort, secret)), "a clustered Vert.x instance");
+    Vertx vertx = await(Cluster.join(options(seedPort, secret), new VertxOptions(ofNodes)),
+        "a clustered Vert.x instance");
     if (seedPort == 0) {
       seedPort = Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort();
     }

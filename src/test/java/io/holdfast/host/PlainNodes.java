@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Clustered Vert.x instances that know nothing of Holdfast. */
-final class PlainNodes implements AutoCloseable {
+public final class PlainNodes implements AutoCloseable {
   static final String LOOPBACK = "127.0.0.1";
   private static final byte[] SECRET = "the secret of the voters".getBytes(StandardCharsets.UTF_8);
 
@@ -21,17 +21,34 @@ final class PlainNodes implements AutoCloseable {
   private final List<Vertx> started = new ArrayList<>();
 
   Vertx add() {
-    Vertx vertx = join(options);
+    return add(new VertxOptions());
+  }
+
+  public Vertx add(VertxOptions plain) {
+    Vertx vertx = join(options, new VertxOptions(plain));
     started.add(vertx);
     options.addSeed(LOOPBACK + ":"
         + Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort());
     return vertx;
   }
 
+  /** The address of the first node. */
+  public String seed() {
+    return options.getSeeds().get(0);
+  }
+
+  /** Joins from another JVM. */
+  public static Vertx join(String seed) {
+    return join(new PlainNodes().options.addSeed(seed));
+  }
+
   static Vertx join(ClusterOptions options) {
+    return join(options, new VertxOptions());
+  }
+
+  private static Vertx join(ClusterOptions options, VertxOptions plain) {
     Config config = ClusterConfig.of(options);
     config.getMemberAttributeConfig().getAttributes().clear();
-    VertxOptions plain = new VertxOptions();
     plain.getEventBusOptions().setHost(LOOPBACK);
     return await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
         .buildClustered(), "a plain Vert.x instance");

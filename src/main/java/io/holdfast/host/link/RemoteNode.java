@@ -26,8 +26,10 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class RemoteNode {
-  /** Calls under way to one node; one more is refused. A {@link Question} does not count, and is never refused. */
+  /** Calls under way to one object; one more is refused. A {@link Question} does not count, and is never refused. */
   public static final int MOST_IN_FLIGHT = 10_000;
+  /** The same for all objects of the node. It leaves room beside a slow one. */
+  private static final int MOST_TO_NODE = 4 * MOST_IN_FLIGHT;
   private static final Logger log = LoggerFactory.getLogger(NodeLink.class);
   private static final long DEADLINE_GRACE_MS = 1_000;
   /** How soon an answer is sent again that could not leave. */
@@ -79,6 +81,7 @@ public final class RemoteNode {
   private final Outbox outbox;
   private final ConcurrentHashMap<Long, SentCall> outgoing = new ConcurrentHashMap<>();
   private final AtomicInteger questions = new AtomicInteger(); // among them
+  private final ConcurrentHashMap<String, Integer> byObject = new ConcurrentHashMap<>(); // the others
   private final ConcurrentHashMap<Long, NodeCall> incoming = new ConcurrentHashMap<>();
   private boolean hasAnswered;
   private volatile String gone; // who has left the cluster, "this node" or "that node"; null while both are there
@@ -126,8 +129,10 @@ public final class RemoteNode {
    * @param fate is told instead of the call when there is no answer
    */
   void send(Call call, Fate fate) {
-    if (!(call instanceof Question) && outgoing.size() - questions.get() >= MOST_IN_FLIGHT) {
-      call.fail(new Unavailable(call + " did not run: " + MOST_IN_FLIGHT + " calls of this node to node " + node
+    int underWay = outgoing.size() - questions.get();
+    if (!(call instanceof Question) && underWay >= MOST_IN_FLIGHT
+        && (underWay >= MOST_TO_NODE || byObject.getOrDefault(call.target().name(), 0) >= MOST_IN_FLIGHT)) {
+      call.fail(new Unavailable(call + " did not run: " + underWay + " calls of this node to node " + node
           + " are unanswered, the limit; try again later"));
       return;
     }
@@ -146,6 +151,8 @@ public final class RemoteNode {
     SentCall sent = new SentCall(call, fate, nowMs);
     if (call instanceof Question) {
       questions.incrementAndGet();
+    } else {
+      byObject.merge(call.target().name(), 1, Integer::sum);
     }
     outgoing.put(id, sent);
     outbox.add(frame);
@@ -213,6 +220,8 @@ public final class RemoteNode {
     if (call != null) {
       if (call.call instanceof Question) {
         questions.decrementAndGet();
+      } else {
+        byObject.compute(call.call.target().name(), (object, calls) -> calls == 1 ? null : calls - 1);
       }
       with.accept(call);
     }

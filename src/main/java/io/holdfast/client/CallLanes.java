@@ -1,0 +1,169 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.call.WaitingBytes;
+import io.holdfast.model.reference.ReferenceNames;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which of a client's calls may be sent. The oldest goes first. When the usual number is in flight, spare
+ * places remain for objects that have few calls in flight, so that a slow object holds up no other. The calls of one
+ * object stay in order. Not thread-safe.
+ */
+final class CallLanes<T extends CallLanes.LaneCall> {
+  /** An object with fewer calls in flight may use the spare places. */
+  static final int FEW = 64;
+
+  private final WaitingBytes memory;
+  private final Map<String, ObjectLane> lanes = new HashMap<>();
+  private final Set<LaneCall> waiting = new LinkedHashSet<>();
+  private final Set<ObjectLane> overtaking = new LinkedHashSet<>(); // their next calls may use a spare place
+  private long usual;
+  private long spare;
+  private int inFlight;
+
+  /** One call, from {@link #add} to {@link #remove}. */
+  static class LaneCall {
+    private final String object;
+    private final long bytes;
+    private final int places;
+    private ObjectLane lane;
+    private boolean isInFlight;
+
+    LaneCall(CallTarget target, Arguments arguments, boolean takesPlace) {
+      object = ReferenceNames.rootOf(target.name());
+      bytes = WaitingBytes.of(arguments);
+      places = takesPlace ? 1 : 0;
+    }
+  }
+
+  private static final class ObjectLane {
+    private Set<LaneCall> waiting = Set.of();
+    private int calls;
+    private int inFlight;
+    private long bytes;
+  }
+
+  CallLanes(WaitingBytes memory) {
+    this.memory = memory;
+  }
+
+  void setPlaces(long usualPlaces, long sparePlaces) {
+    usual = usualPlaces;
+    spare = sparePlaces;
+  }
+
+  boolean hasMemoryFor(LaneCall call) {
+    ObjectLane lane = lanes.get(call.object);
+    return memory.admits(call.bytes, lane == null ? 0 : lane.bytes);
+  }
+
+  HoldfastException lackOfMemory(Call call) {
+    return memory.refusal(call, "its caller");
+  }
+
+  /** How many calls of the same object are unanswered. */
+  int callsLike(LaneCall call) {
+    ObjectLane lane = lanes.get(call.object);
+    return lane == null ? 0 : lane.calls;
+  }
+
+  /** Returns true if the call is to be sent now. Otherwise it waits, and {@link #next} gives it in its turn. */
+  boolean add(T added, boolean canSend) {
+    LaneCall call = added;
+    ObjectLane lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
+    call.lane = lane;
+    lane.calls++;
+    lane.bytes += call.bytes;
+    memory.add(call.bytes);
+    if (canSend && waiting.isEmpty() && fits(call, usual)) {
+      setInFlight(call, true);
+      return true;
+    }
+    lane.waiting = lane.waiting.isEmpty() ? new LinkedHashSet<>(2) : lane.waiting;
+    lane.waiting.add(call);
+    waiting.add(call);
+    review(lane);
+    return false;
+  }
+
+  /** Returns a call that is to be sent now; null if there is none. */
+  @SuppressWarnings("unchecked") // only add() brings calls
+  T next() {
+    LaneCall call = first(waiting);
+    if (call != null && !fits(call, usual)) {
+      call = overtaking.isEmpty() ? null : first(first(overtaking).waiting);
+    }
+    if (call == null || !fits(call, usual + spare)) {
+      return null;
+    }
+    stopWaiting(call);
+    setInFlight(call, true);
+    overtaking.remove(call.lane); // so that it goes behind the others
+    review(call.lane);
+    return (T) call;
+  }
+
+  /** The call is answered, or will never be sent. Does nothing if it is not here. */
+  void remove(LaneCall call) {
+    ObjectLane lane = call.lane;
+    if (lane == null) {
+      return;
+    } else if (call.isInFlight) {
+      setInFlight(call, false);
+    } else {
+      stopWaiting(call);
+    }
+    call.lane = null;
+    lane.bytes -= call.bytes;
+    memory.add(-call.bytes);
+    if (--lane.calls == 0) {
+      lanes.remove(call.object);
+    }
+    review(lane);
+  }
+
+  /** The calls that wait, the oldest first. */
+  @SuppressWarnings("unchecked") // as above
+  Set<T> waiting() {
+    return (Set<T>) waiting;
+  }
+
+  int inFlight() {
+    return inFlight;
+  }
+
+  private boolean fits(LaneCall call, long places) {
+    return call.places == 0 || inFlight < places;
+  }
+
+  private void setInFlight(LaneCall call, boolean isInFlight) {
+    int change = isInFlight ? call.places : -call.places;
+    call.isInFlight = isInFlight;
+    call.lane.inFlight += change;
+    inFlight += change;
+  }
+
+  private void stopWaiting(LaneCall call) {
+    waiting.remove(call);
+    call.lane.waiting.remove(call);
+  }
+
+  private void review(ObjectLane lane) {
+    if (!lane.waiting.isEmpty() && (lane.inFlight < FEW || first(lane.waiting).places == 0)) {
+      overtaking.add(lane);
+    } else if (!overtaking.isEmpty()) {
+      overtaking.remove(lane);
+    }
+  }
+
+  private static <E> E first(Set<E> all) {
+    return all.isEmpty() ? null : all.iterator().next();
+  }
+}
