@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.plain.LazyResult;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
@@ -33,8 +34,9 @@ public final class FunctionModel {
 
   private FunctionModel(String name, List<ParameterModel> parameters, JavaType result) {
     this.parameters = new Parameters(name, parameters);
+    LazyResult lazy = LazyResult.of(result.getRawClass());
     this.result = new Conversions(Conversions.TypeUse.PLAIN_RESULT)
-        .of(result.getRawClass() == Future.class ? result.containedTypeOrUnknown(0) : result);
+        .of(lazy == null ? MethodForm.awaited(result) : lazy.contentOf(result));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.marks.FormerArguments;
+import io.holdfast.model.plain.LazyAnswer;
 import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.model.reference.ReferenceForms;
@@ -48,7 +49,10 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
   /** A method of an interface that the plain class implements. */
   OperationModel blocking(Method method, Predicate<Class<?>> isReference) {
     ResultShape shape = shapeOf(method);
-    if (shape.future() != null && shape.future() != Future.class
+    ResultShape.requireNoCoroutine(method);
+    if (shape.lazy() != null) {
+      LazyAnswer.of(shape.future()); // refuses a type that it cannot make
+    } else if (shape.future() != null && shape.future() != Future.class
         && !shape.future().isAssignableFrom(CompletableFuture.class)) {
       throw new IllegalArgumentException("a proxy cannot make a " + shape.future().getName()
           + "; declare a CompletionStage");

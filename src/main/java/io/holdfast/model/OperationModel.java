@@ -115,7 +115,8 @@ public final class OperationModel {
     versions = new CallVersions(this, isTried);
     int count = method.getParameterCount();
     parameters = new Parameters(typeName + "." + name, IntStream.range(0, count)
-        .mapToObj(i -> new ParameterModel(method.getParameters()[i], form.parameters().get(i))).toList(),
+        .mapToObj(i -> new ParameterModel(method.getParameters()[i], form.parameters().get(i),
+            plain != null && plain.isBehindProxy() ? "arg" + i : null)).toList(),
         plain != null && method.isVarArgs());
     result = form.result();
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));

@@ -16,6 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ParameterModel {
   private final String name;
+  private final String alias;
   private final Type type;
   private final Conversion conversion;
   private final Value absent;
@@ -24,10 +25,12 @@ public final class ParameterModel {
 
   /** @throws IllegalArgumentException when its type can never be a value */
   ParameterModel(Parameter parameter, Conversions conversions, TypeBindings variables) {
-    this(parameter, MethodForm.conversionOf(parameter, conversions, variables));
+    this(parameter, MethodForm.conversionOf(parameter, conversions, variables), null);
   }
 
-  ParameterModel(Parameter parameter, Conversion conversion) {
+  /** The alias is the name that the parameter has in a framework's proxy, which callers may use; null for none. */
+  ParameterModel(Parameter parameter, Conversion conversion, String alias) {
+    this.alias = alias;
     name = Names.snakeCase(parameter.getName());
     type = parameter.getParameterizedType();
     this.conversion = conversion;
@@ -40,6 +43,7 @@ public final class ParameterModel {
   /** A parameter of code that has kept no names: callers give it by position. */
   ParameterModel(int number, JavaType type, Conversions conversions) {
     name = "argument " + number;
+    alias = null;
     this.type = type;
     try {
       conversion = conversions.of(type);
@@ -54,6 +58,10 @@ public final class ParameterModel {
   /** The name on the wire, in snake case. */
   public String name() {
     return name;
+  }
+
+  boolean isNamed(String given) {
+    return name.equals(given) || given.equals(alias);
   }
 
   /** Its Java type, as declared. */

@@ -56,7 +56,7 @@ final class Parameters {
   boolean have(Arguments arguments) {
     for (int i = arguments.positionalCount(); i < arguments.size(); i++) {
       String name = arguments.name(i);
-      if (models.stream().noneMatch(model -> model.name().equals(name))) {
+      if (models.stream().noneMatch(model -> model.isNamed(name))) {
         return false;
       }
     }
@@ -66,9 +66,9 @@ final class Parameters {
   /** Whether there is also an argument for each parameter that needs one. */
   boolean areCoveredBy(Arguments arguments) {
     for (int i = arguments.positionalCount(); i < models.size(); i++) {
-      String name = models.get(i).name();
-      if (models.get(i).absent() == null && IntStream.range(arguments.positionalCount(), arguments.size())
-          .noneMatch(given -> name.equals(arguments.name(given)))) {
+      ParameterModel model = models.get(i);
+      if (model.absent() == null && IntStream.range(arguments.positionalCount(), arguments.size())
+          .noneMatch(given -> model.isNamed(arguments.name(given)))) {
         return false;
       }
     }
@@ -157,7 +157,7 @@ final class Parameters {
 
   int indexOf(String name) {
     for (int i = 0; i < models.size(); i++) {
-      if (models.get(i).name().equals(name)) {
+      if (models.get(i).isNamed(name)) {
         return i;
       }
     }

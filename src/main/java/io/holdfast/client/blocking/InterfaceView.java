@@ -10,6 +10,8 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.plain.BlockingCode;
+import io.holdfast.model.plain.LazyAnswer;
+import io.holdfast.model.plain.LazyResult;
 import io.holdfast.model.reference.RmiErrors;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -71,7 +73,11 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     Method method = operation.method();
     if (method.getReturnType() == Future.class || method.getReturnType() == CompletionStage.class
         || method.getReturnType() == CompletableFuture.class) {
-      return later(operations.call(proxy, operation, arguments, null), method);
+      CompletableFuture<?> stage = stageOf(operations.call(proxy, operation, arguments, null), method);
+      return method.getReturnType() == Future.class ? onCallersContext(stage) : stage;
+    } else if (LazyResult.of(method.getReturnType()) != null && !method.getReturnType().isInstance(proxy)) {
+      return LazyAnswer.of(method.getReturnType())
+          .calling(() -> onCallersContext(stageOf(operations.call(proxy, operation, arguments, null), method)));
     }
     Answer.requireBlockingThread();
     Answer<?> answer = BlockingCode.isInterruptible(method) ? interruptibly(proxy, operation, arguments)
@@ -85,12 +91,15 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     }
   }
 
-  private static Object later(Future<?> answer, Method method) {
-    CompletionStage<?> stage = answer.recover(failure -> Future.failedFuture(
-        failure instanceof Failed failed ? OwnExceptions.of(failed, method) : failure)).toCompletionStage();
+  private CompletableFuture<?> stageOf(Future<?> answer, Method method) {
+    return answer.recover(failure -> Future.failedFuture(
+        failure instanceof Failed failed ? OwnExceptions.of(failed, method) : failure)).toCompletionStage()
+        .toCompletableFuture();
+  }
+
+  private static Future<?> onCallersContext(CompletionStage<?> stage) {
     Context caller = Vertx.currentContext();
-    return method.getReturnType() != Future.class ? stage.toCompletableFuture()
-        : caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
+    return caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
   }
 
   /** An interrupt ends the method's wait. If the method returns anyway, its result counts, so no item is lost. */

@@ -23,10 +23,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,10 +39,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides which public methods of a class can be called from another process, and why the others cannot. */
 @ApiStatus.Internal
 public final class PlainClass {
+  private static final Logger log = LoggerFactory.getLogger(PlainClass.class);
   /** Among the exposed names, this asks for every method that can work, also of a simple class. */
   private static final String EVERY = "*";
   /** Python's proxies put the names into source code. */
@@ -51,6 +56,7 @@ public final class PlainClass {
   private final Class<?> type;
   private final Set<String> reading;
   private final Set<Class<?>> remote;
+  private final FrameworkProxy proxy; // null unless a framework has generated the class
   private final JavaType generic;
   private final boolean isSimple;
   private final BlockingCode blocking;
@@ -79,22 +85,25 @@ public final class PlainClass {
    * @param reading the Java names of the methods that only read; null for the rules of simple classes
    * @param ofParent null unless the type is the interface of a child
    */
-  private PlainClass(JavaType generic, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
+  private PlainClass(JavaType own, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
       BlockingCode ofParent) {
-    this.generic = generic;
     this.remote = remote;
-    type = generic.getRawClass();
+    type = own.getRawClass();
+    proxy = FrameworkProxy.isGenerated(type) ? new FrameworkProxy(type, instance) : null;
+    generic = proxy == null ? own : TypeFactory.defaultInstance().constructType(proxy.behind());
     this.reading = reading == null ? Set.of() : reading;
-    List<Method> all = Stream.of(type.getMethods())
+    List<Method> present = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
         .filter(each -> !StateModel.isOfForm(type, each))
         .filter(each -> exposed.isEmpty() || exposed.contains(EVERY) || exposed.contains(each.getName()))
         .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
+    List<Method> all = proxy == null ? present : present.stream().flatMap(each -> proxy.declarationOf(each)
+        .or(() -> Optional.of(each).filter(named -> exposed.contains(named.getName()))).stream()).distinct().toList();
     List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
-    isSimple = reading == null && isSimple(declared, exposed);
+    isSimple = reading == null && isSimple(present.stream().filter(each -> !each.isBridge()).toList(), exposed);
     blocking = ofParent != null ? ofParent : new BlockingCode(type, isSimple);
     items = isSimple ? null : new ItemTypes(generic, instance);
-    (isSimple ? declared : withoutOverridden(all)).forEach(this::read);
+    (isSimple && proxy == null ? declared : withoutOverridden(all)).forEach(this::read);
     leaveOut(this::spoilsRead, "it takes a reference, and may write although its overloads only read; rename it, or "
         + "mark it @Operation(reads = true)");
     if (isSimple && declared.size() < all.size()) {
@@ -102,6 +111,10 @@ public final class PlainClass {
           + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
     }
     exposed.stream().filter(name -> !name.equals(EVERY)).sorted().forEach(name -> requireCallable(name, all));
+    if (generic.isTypeOrSubTypeOf(IdentityHashMap.class)) {
+      log.warn("{} compares its keys by identity, but the arguments of a call are copies, so callers will not find "
+          + "most keys; share a HashMap instead", type.getName());
+    }
     for (String name : this.reading) {
       if (callable.stream().noneMatch(each -> each.form().method().getName().equals(name))) {
         throw new IllegalArgumentException(type.getName() + " shares no method '" + name + "'; correct the name in "
@@ -162,7 +175,7 @@ public final class PlainClass {
     return Stream.of(Object.class.getMethods()).anyMatch(each -> haveSameSignature(each, method));
   }
 
-  private static boolean haveSameSignature(Method one, Method other) {
+  static boolean haveSameSignature(Method one, Method other) {
     return one.getName().equals(other.getName()) && Arrays.equals(one.getParameterTypes(), other.getParameterTypes());
   }
 
@@ -208,7 +221,8 @@ public final class PlainClass {
   /** The declarations with the method's name, those of subclasses first. */
   private Stream<Method> namesakes(Method method) {
     return supertypes(type).distinct().flatMap(each -> Stream.of(each.getMethods()))
-        .filter(each -> !each.isBridge() && each.getName().equals(method.getName()));
+        .filter(each -> !each.isBridge() && each.getName().equals(method.getName()))
+        .filter(each -> proxy == null || !FrameworkProxy.isGenerated(each.getDeclaringClass()));
   }
 
   static Stream<Class<?>> supertypes(Class<?> type) {
@@ -241,6 +255,7 @@ public final class PlainClass {
 
   private void read(Method method) {
     try {
+      ResultShape.requireNoCoroutine(method);
       ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
       Conversions parameters = isSimple ? arguments : new Conversions(Conversions.TypeUse.ANY, this::isRemote);
       MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
@@ -249,13 +264,17 @@ public final class PlainClass {
       if (!isSimple) {
         requireWorksRemotely(method);
       }
+      if ((!isSimple || proxy != null) && Stream.of(method.getGenericParameterTypes())
+          .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
+        throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
+      }
       List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
           .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
       callable.add(new PlainMethod(isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name())),
-          handleOf(method, overridden), shape,
+          ExpectedValue.around(handleOf(method, overridden), overridden), shape,
           overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
           BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple,
-          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass())));
+          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null));
       reasons.put(Signatures.of(method), "");
     } catch (IllegalArgumentException unfit) {
       reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());
@@ -271,9 +290,6 @@ public final class PlainClass {
     } else if (Stream.of(method.getGenericParameterTypes()).anyMatch(PlainClass::isFilled)) {
       throw new IllegalArgumentException("it would move items into a copy of the caller's collection; call a method "
           + "that returns them");
-    } else if (Stream.of(method.getGenericParameterTypes())
-        .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
-      throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
     } else if (Lock.class.isAssignableFrom(type)
         && Stream.of(Lock.class.getMethods()).anyMatch(each -> haveSameSignature(each, method))) {
       throw new IllegalArgumentException("this lock would belong to a thread of the host, not to the caller; use "
@@ -299,11 +315,17 @@ public final class PlainClass {
 
   private void requireCallable(String name, List<Method> all) {
     if (callable.stream().noneMatch(each -> each.form().method().getName().equals(name))) {
-      throw all.stream().filter(each -> each.getName().equals(name) && reasons.containsKey(Signatures.of(each)))
-          .findFirst().map(each -> MethodForm.refusal(each, reasons.get(Signatures.of(each))
-              + "; or leave the method out of those to expose"))
-          .orElseGet(() -> new IllegalArgumentException(type.getName() + " has no public method '" + name
+      Method leftOut = all.stream()
+          .filter(each -> each.getName().equals(name) && reasons.containsKey(Signatures.of(each))).findFirst()
+          .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no public method '" + name
               + "' to expose"));
+      IllegalArgumentException refusal = MethodForm.refusal(leftOut, reasons.get(Signatures.of(leftOut))
+          + "; or leave the method out of those to expose");
+      if (proxy == null && LazyResult.of(leftOut.getReturnType()) == null) {
+        throw refusal;
+      }
+      // Version 0.7 did not see these type arguments, and the deployments that it accepted must still start.
+      log.warn("{}", refusal.getMessage());
     }
   }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -29,11 +30,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param isSaidToRead whether its deployment says that it changes nothing
  * @param takesReferences whether a parameter is a listener, or can hold a proxy
  * @param returnsReference whether its result is declared as a remote interface
+ * @param isBehindProxy whether a framework has generated the class of its object
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
     BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass,
-    boolean isSaidToRead, boolean takesReferences, boolean returnsReference) {
+    boolean isSaidToRead, boolean takesReferences, boolean returnsReference, boolean isBehindProxy) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 
@@ -47,7 +49,13 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
           + "in the arguments of this exception. Call a method that returns its data";
       throw new Failed("TypeError", why, List.of(why, arraysIn(arguments)), "");
     }
-    if (shape.future() == null) {
+    LazyResult lazy = result == null || result == target ? null
+        : shape.future() == null && shape.awaited().isJavaLangObject() ? LazyResult.of(result.getClass())
+        : shape.lazy();
+    if (lazy != null) {
+      Future<?> started = lazy.start(result, form.name(), itemWriter(scope));
+      return lazy.hasMany() ? started : started.map(awaited -> unwrap(target, awaited, overload, scope));
+    } else if (shape.future() == null) {
       return unwrap(target, result, overload, scope);
     }
     Future<?> later = result instanceof CompletionStage<?> stage ? Future.fromCompletionStage(stage)
@@ -97,9 +105,13 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
         .map(JavaValues::toValue).toList());
   }
 
+  private Function<Object, Value> itemWriter(ReferenceScope scope) {
+    return item -> scope.apply(() -> form.result().toValue(item));
+  }
+
   private Object unwrap(Object target, Object result, String overload, ReferenceScope scope) {
     if (result != null && shape.item() != null) {
-      return ResultShape.collect(form.name(), result, item -> scope.apply(() -> form.result().toValue(item)));
+      return ResultShape.collect(form.name(), result, itemWriter(scope));
     } else if (result != target || isImmutable(target) || returnsReference && !shape.takesProxy()) {
       return result;
     } else if (!isOfSimpleClass || returnsReference && scope != ReferenceScope.NONE

@@ -2,24 +2,20 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.Weight;
 import io.vertx.core.Future;
-import java.util.ArrayList;
+import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.BaseStream;
 import java.util.stream.DoubleStream;
@@ -31,18 +27,18 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * What a method wraps its data in. The host unwraps the data, and a blocking proxy wraps it again.
  *
- * @param future the declared class of a Future or CompletionStage; null if the method answers at once
+ * @param future the declared class of a Future, CompletionStage or lazy result; null if the method answers at once
  * @param awaited the type of the result when it is there
- * @param item the type of the items of a stream, iterator or enumeration; null for any other result
+ * @param item the type of the items of a stream, iterator, enumeration or publisher; null for any other result
  * @param mayBeItself whether the method can return its own object
+ * @param lazy null unless the result needs a subscriber
  */
 @ApiStatus.Internal
-public record ResultShape(Class<?> future, JavaType awaited, JavaType item, boolean mayBeItself) {
-  /** The usual limit of a message. A stream may be endless, so it is measured while it is read. */
-  static final long MOST_BYTES = 16 << 20;
+public record ResultShape(Class<?> future, JavaType awaited, JavaType item, boolean mayBeItself, LazyResult lazy) {
   private static final List<Class<?>> FUTURES = List.of(Future.class, CompletionStage.class);
   private static final List<Class<?>> SEQUENCES = List.of(BaseStream.class, Iterator.class, Enumeration.class);
   private static final Map<Class<?>, Function<List<?>, Object>> OF_LIST = Map.of(
+      List.class, items -> items,
       Stream.class, List::stream,
       IntStream.class, items -> items.stream().mapToInt(Integer.class::cast),
       LongStream.class, items -> items.stream().mapToLong(Long.class::cast),
@@ -52,13 +48,28 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
 
   /** Reads the return type of a method of this class or interface. */
   public static ResultShape of(Class<?> owner, JavaType returned) {
-    JavaType later = contentOf(returned, FUTURES);
+    // The fluent methods of a publisher return the shared object, which nobody has asked to subscribe to.
+    LazyResult lazy = returned.isTypeOrSuperTypeOf(owner) ? null : LazyResult.of(returned.getRawClass());
+    JavaType later = lazy == null ? contentOf(returned, FUTURES) : lazy.contentOf(returned);
+    if (lazy != null && lazy.hasMany()) {
+      return new ResultShape(returned.getRawClass(),
+          TypeFactory.defaultInstance().constructCollectionType(List.class, later), later, false, lazy);
+    }
     JavaType awaited = later == null ? returned : later;
     Class<?> raw = awaited.getRawClass();
     // A class of data may be an iterator besides.
     JavaType item = raw != owner && awaited.isAbstract() ? contentOf(awaited, SEQUENCES) : null;
     return new ResultShape(later == null ? null : returned.getRawClass(), awaited, item,
-        item == null && raw.isAssignableFrom(owner));
+        item == null && raw.isAssignableFrom(owner), lazy);
+  }
+
+  /** Throws an {@link IllegalArgumentException} for a method that gives its result to a coroutine. */
+  public static void requireNoCoroutine(Method method) {
+    Class<?>[] types = method.getParameterTypes();
+    if (types.length > 0 && types[types.length - 1].getName().equals("kotlin.coroutines.Continuation")) {
+      throw new IllegalArgumentException("it is a suspend function, which only a coroutine can call; add a function "
+          + "that calls it in future { } of kotlinx.coroutines, and returns that CompletableFuture");
+    }
   }
 
   private static JavaType contentOf(JavaType type, List<Class<?>> containers) {
@@ -82,25 +93,15 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
 
   /** Reads a stream, an iterator or an enumeration to its end, and closes a stream. */
   static Value collect(String operation, Object sequence, Function<Object, Value> item) {
-    List<Value> items = new ArrayList<>();
-    long[] bytes = {0};
-    Consumer<Object> add = each -> {
-      Value value = item.apply(each);
-      bytes[0] += Weight.of(value, MOST_BYTES + 1);
-      if (bytes[0] > MOST_BYTES) {
-        throw new Failed("OverflowError", operation + " has run, but its items take more than " + MOST_BYTES
-            + " bytes, the limit; call a method that returns fewer");
-      }
-      items.add(value);
-    };
+    ResultItems items = new ResultItems(operation, item);
     if (sequence instanceof BaseStream<?, ?> stream) {
       try (stream) {
-        stream.sequential().spliterator().forEachRemaining(add); // its iterator would buffer an endless flatMap
+        stream.sequential().spliterator().forEachRemaining(items); // its iterator would buffer an endless flatMap
       }
     } else {
-      (sequence instanceof Enumeration<?> all ? all.asIterator() : (Iterator<?>) sequence).forEachRemaining(add);
+      (sequence instanceof Enumeration<?> all ? all.asIterator() : (Iterator<?>) sequence).forEachRemaining(items);
     }
-    return new ListValue(items);
+    return items.list();
   }
 
   // ---------------------------------------------------------------- at the caller

@@ -1,0 +1,153 @@
+package io.holdfast.client.plain;
+
+import static io.holdfast.kit.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.client.worker.Workers;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.plain.PlainClass;
+import io.holdfast.value.DictValue;
+import io.reactivex.rxjava3.core.Completable;
+import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.core.Maybe;
+import io.reactivex.rxjava3.core.Observable;
+import io.reactivex.rxjava3.core.Single;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import kotlin.sequences.SequenceScope;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Shares methods whose results do nothing until somebody subscribes. */
+class LazyResultsTest extends WithHost {
+  public interface Till {
+    int pay();
+
+    default Mono<Integer> mono() {
+      return Mono.fromCallable(this::pay).subscribeOn(Schedulers.single());
+    }
+
+    default Uni<Integer> uni() {
+      return Uni.createFrom().item(this::pay);
+    }
+
+    default Single<Integer> single() {
+      return Single.fromCallable(this::pay);
+    }
+
+    default Maybe<Integer> maybe() {
+      return Maybe.fromAction(this::pay);
+    }
+
+    default Completable completable() {
+      return Completable.fromAction(this::pay);
+    }
+
+    default Object undeclared() {
+      return mono();
+    }
+
+    default Flux<Integer> flux() {
+      return Flux.range(1, 3);
+    }
+
+    default Multi<Integer> multi() {
+      return Multi.createFrom().range(1, 4);
+    }
+
+    default Flowable<Integer> flowable() {
+      return Flowable.range(1, 3);
+    }
+
+    default Observable<Integer> observable() {
+      return Observable.range(1, 3);
+    }
+
+    default Publisher<Integer> publisher() {
+      return Mono.just(1);
+    }
+
+    default Flux<Integer> closed() {
+      return flux().concatWith(Mono.error(new IllegalStateException("closed")));
+    }
+
+    default Flux<String> endlessFlux() {
+      return Flux.just("x".repeat(1 << 20)).repeat().doOnCancel(this::pay);
+    }
+
+    default Observable<String> endlessObservable() {
+      return Observable.just("x".repeat(1 << 20)).repeat().doOnDispose(this::pay);
+    }
+  }
+
+  public static class CountingTill implements Till {
+    private final AtomicInteger paid = new AtomicInteger();
+
+    @Override
+    public int pay() {
+      return paid.incrementAndGet();
+    }
+  }
+
+  @Test
+  void theHostSubscribesOnceAndAnswersWithTheValues() {
+    String name = share(new CountingTill());
+    assertThat(Stream.of("mono", "uni", "single", "maybe", "completable", "undeclared").map(each -> call(name, each)))
+        .containsExactly(1L, 2L, 3L, null, null, 6L);
+    assertThat(Stream.of("flux", "multi", "flowable", "observable").map(each -> call(name, each)))
+        .containsOnly(List.of(1L, 2L, 3L));
+    assertThat(call(name, "publisher")).isEqualTo(List.of(1L));
+    assertThatThrownBy(() -> call(name, "closed")).isInstanceOf(Failed.class).hasMessage("closed");
+  }
+
+  @Test
+  void aProxyCallsOnceForEachSubscription() {
+    Till till = objects.blocking().existing(Till.class, share(new CountingTill()));
+    Mono<Integer> later = till.mono();
+    assertThat(List.of(till.pay(), later.block(), later.block(), till.uni().await().indefinitely(),
+        till.single().blockingGet())).containsExactly(1, 2, 3, 4, 5);
+    assertThat(till.maybe().blockingGet()).isNull();
+    till.completable().blockingAwait();
+    assertThat(till.pay()).isEqualTo(8);
+    assertThat(List.of(till.flux().limitRate(1).toIterable(), till.multi().subscribe().asIterable(),
+        till.flowable().blockingIterable(1), till.observable().blockingIterable()))
+        .allSatisfy(items -> assertThat(items).containsExactly(1, 2, 3));
+    assertThat(Flux.from(till.publisher()).blockLast()).isEqualTo(1);
+    assertThatThrownBy(till.closed()::blockLast).isInstanceOf(IllegalStateException.class).hasMessage("closed");
+  }
+
+  @Test
+  void anEndlessResultIsCancelledAtTheLimit() {
+    String name = share(new CountingTill());
+    for (String operation : List.of("endless_flux", "endless_observable")) {
+      assertThatThrownBy(() -> call(name, operation)).hasMessageContaining("more than 16777216 bytes");
+    }
+    assertThat(call(name, "pay")).isEqualTo(3L);
+  }
+
+  @Test
+  void aWorkerSubscribesToTheResultsOfClassesAndFunctions() {
+    await(host().create("pool", "workers", DictValue.of()));
+    Workers workers = Workers.attach(objects);
+    await(workers.offer("till", CountingTill.class));
+    await(objects.host().create("till", Optional.of("till"), DictValue.of()));
+    assertThat(call("till", "mono")).isEqualTo(1L);
+    await(workers.offer("count", (Integer last) -> Flux.range(1, last)));
+    assertThat(call("workers", "call", "count", List.of(2))).isEqualTo(List.of(1L, 2L));
+  }
+
+  @Test
+  void aSuspendFunctionIsLeftOutWithItsReason() {
+    assertThat(new PlainClass(SequenceScope.class, null, Set.of()).list().explain("yield"))
+        .contains("suspend function", "future { }").doesNotContain("getters");
+  }
+}
