@@ -10,6 +10,7 @@ import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The arguments of a call: some by position, then some by name. The object binds them to parameters, because only it
@@ -24,12 +25,14 @@ public final class Arguments {
   private final String[] names;
   private final Value[] values;
   private final String overload;
+  private final String typeArguments;
 
   private Arguments(String[] names, Value... values) {
-    this(null, names, values);
+    this(null, null, names, values);
   }
 
-  private Arguments(String overload, String[] names, Value[] values) {
+  private Arguments(String overload, String typeArguments, String[] names, Value[] values) {
+    this.typeArguments = typeArguments;
     this.overload = overload;
     this.names = names;
     this.values = values;
@@ -108,12 +111,32 @@ public final class Arguments {
    * @param types of its parameters as {@code describe} shows them, such as {@code int,Object}; or {@link #BEST_FIT}
    */
   public Arguments forOverload(String types) {
-    return Objects.equals(types, overload) ? this : new Arguments(types, names, values);
+    return Objects.equals(types, overload) ? this : new Arguments(types, typeArguments, names, values);
   }
 
   /** What was given to {@link #forOverload}, or null. */
   public String overload() {
     return overload;
+  }
+
+  /**
+   * The same arguments from a proxy with these type arguments, which may be null.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Arguments withTypeArguments(String text) {
+    return Objects.equals(text, typeArguments) ? this : new Arguments(overload, text, names, values);
+  }
+
+  /**
+   * What was given to {@link #withTypeArguments}, or null.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public String typeArguments() {
+    return typeArguments;
   }
 
   /** How many there are of both kinds. */

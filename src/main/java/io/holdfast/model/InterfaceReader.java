@@ -69,7 +69,7 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
   private OperationModel ofCaller(MethodForm form) {
     Method method = form.method();
     String named = Signatures.parametersOf(method) + (shapeOf(method).takesProxy() ? Signatures.FLUENT : "");
-    return new OperationModel(typeName, form, null, false, Strictness.of(type.getRawClass()), null,
+    return new OperationModel(typeName, form, type,
         isCommon(method) ? commonOverload(form)
             : named.isEmpty() && !CommonNames.RESERVED.contains(form.name()) ? null : named);
   }

@@ -14,6 +14,7 @@ import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.call.CallVersions;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
@@ -72,6 +73,7 @@ public final class OperationModel {
   private final PlainMethod plain; // null unless a plain class has it
   private final Overloads<OperationModel> overloads; // null unless it stands for several methods
   private final String overload; // what the calls of a typed proxy name; null for nothing
+  private final String typeArguments; // of a typed proxy, as its calls carry them; null for none
   private volatile Parameters fromActors; // made on first use, because only actors and tasks need them
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
   private final Function<Object, Object> resultReader = this::resultObject;
@@ -85,16 +87,23 @@ public final class OperationModel {
    */
   OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, Strictness strictness,
       OperationModel former, String overload) {
-    this(typeName, form, direct, isTried, strictness, former, overload, null);
+    this(typeName, form, direct, isTried, strictness, former, overload, null, null);
+  }
+
+  /** An operation of a caller's interface for a plain class. */
+  OperationModel(String typeName, MethodForm form, JavaType view, String overload) {
+    this(typeName, form, null, false, Strictness.of(view.getRawClass()), null, overload, TypeArguments.textOf(view),
+        null);
   }
 
   /** An operation of a plain class. */
   OperationModel(String typeName, PlainMethod plain, Strictness strictness) {
-    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, plain);
+    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, null, plain);
   }
 
   private OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried,
-      Strictness strictness, OperationModel former, String overload, PlainMethod plain) {
+      Strictness strictness, OperationModel former, String overload, String typeArguments, PlainMethod plain) {
+    this.typeArguments = typeArguments;
     this.strictness = strictness;
     this.former = former;
     this.overload = overload;
@@ -136,6 +145,7 @@ public final class OperationModel {
     this.overloads = overloads;
     plain = null;
     overload = null;
+    typeArguments = null;
     this.isInternal = isInternal;
     this.name = name;
     this.doc = doc;
@@ -398,6 +408,10 @@ public final class OperationModel {
     if (former != null && !parameters.have(arguments)) {
       return former.run(target, arguments);
     } else if (plain != null) {
+      // Whoever may only ask for a size must not choose the types for all callers.
+      if (plain.callersTypes() != null && !(reads && (arguments.size() == 0 || plain.isKnownToRead()))) {
+        plain.callersTypes().note(method, arguments.typeArguments());
+      }
       return plain.run(handle.get(), target, plain.takesReferences() ? scope.apply(() -> parameters.bind(arguments))
           : parameters.bind(arguments), arguments.overload(), scope);
     }
@@ -470,7 +484,7 @@ public final class OperationModel {
   /** The same for a call that an actor makes, which may be strict itself. */
   public Arguments arguments(Object[] objects, Strictness sender) {
     if (objects == null || objects.length == 0) {
-      return Arguments.none().forOverload(overload);
+      return Arguments.none().forOverload(overload).withTypeArguments(typeArguments);
     }
     List<ParameterModel> models = parameters.models();
     int count = objects.length;
@@ -482,7 +496,7 @@ public final class OperationModel {
     for (int i = 0; i < values.length; i++) {
       values[i] = argument(i, objects[i], sender);
     }
-    return Arguments.positional(values).forOverload(overload);
+    return Arguments.positional(values).forOverload(overload).withTypeArguments(typeArguments);
   }
 
   /** One of them, by its position. */

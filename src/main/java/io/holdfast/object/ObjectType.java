@@ -125,7 +125,7 @@ public final class ObjectType {
   @ApiStatus.Internal
   public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote) {
     Class<?> type = instance.getClass();
-    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote)),
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote, null)),
         Options.none(name), false);
   }
 
@@ -140,7 +140,7 @@ public final class ObjectType {
   @ApiStatus.Internal
   public static ObjectType ofRecipe(String name, Recipe recipe) {
     return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
-        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote())));
+        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), null)));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {

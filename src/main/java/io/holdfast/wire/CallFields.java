@@ -12,6 +12,7 @@ import io.holdfast.model.Guard;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TraceContext;
+import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -32,7 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <pre>{"op": "put", "args": {"item": 1, "wait": 0}, "timeout": 5000,
  *  "session": "…", "holder": "…", "call": 7, "floor": 5, "open": [3], "incarnation": 3,
  *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…", "idempotency_key": "…",
- *  "overload": "int,Object"}</pre>
+ *  "overload": "int,Object", "type_arguments": "…"}</pre>
  *
  * <p>Only {@code op} is required; null means left out, and unknown fields are ignored. {@code args} is an object by
  * name or an array by position; {@code timeout} is in milliseconds. To add a field, add it to {@link #SETTERS} and to
@@ -50,6 +51,7 @@ public final class CallFields {
       Map.entry("op", (call, value) -> call.operation = text("op", value)),
       Map.entry("args", (call, value) -> call.arguments = arguments(value)),
       Map.entry("overload", (call, value) -> call.overload = text("overload", value)),
+      Map.entry(TypeArguments.FIELD, (call, value) -> call.typeArguments = text(TypeArguments.FIELD, value)),
       Map.entry("call", (call, value) -> call.callId = count("call", value, Call.NOT_REPEATED)),
       Map.entry("floor", (call, value) -> call.floor = count("floor", value, 0)),
       Map.entry("open", (call, value) -> call.open = open(value)),
@@ -65,6 +67,7 @@ public final class CallFields {
   private static final byte[] OPERATION = Json.ascii("{\"op\":");
   private static final byte[] ARGUMENTS = Json.ascii(",\"args\":");
   private static final byte[] OVERLOAD = Json.ascii(",\"overload\":");
+  private static final byte[] TYPE_ARGUMENTS = Json.ascii(",\"" + TypeArguments.FIELD + "\":");
   private static final byte[] CALL = Json.ascii(",\"call\":");
   private static final byte[] FLOOR = Json.ascii(",\"floor\":");
   private static final byte[] OPEN = Json.ascii(",\"open\":");
@@ -79,6 +82,8 @@ public final class CallFields {
   public Arguments arguments;
   /** Null when the body does not name one. */
   public String overload;
+  /** Null when there are none. */
+  public String typeArguments;
   public long callId;
   public long floor;
   /** Null when there are none. */
@@ -109,6 +114,7 @@ public final class CallFields {
     operation = null;
     arguments = Arguments.none();
     overload = null;
+    typeArguments = null;
     callId = Call.NOT_REPEATED;
     floor = 0;
     open = null;
@@ -141,7 +147,9 @@ public final class CallFields {
     }
     long deadlineMs = timeoutMs == Call.NO_DEADLINE ? Call.NO_DEADLINE
         : nowMs + Math.min(timeoutMs, LONGEST_TIMEOUT_MS);
-    return new CallData(new CallTarget(object, incarnation), operation, arguments.forOverload(overload), caller,
+    Arguments given = arguments.forOverload(overload).withTypeArguments(
+        typeArguments == null || typeArguments.length() > TypeArguments.LONGEST ? null : typeArguments);
+    return new CallData(new CallTarget(object, incarnation), operation, given, caller,
         deadlineMs, guard, origin, TraceContext.of(traceParent, traceState), idempotencyKey);
   }
 
@@ -271,6 +279,9 @@ public final class CallFields {
     write(out, call.arguments());
     if (call.arguments().overload() != null) {
       out.raw(OVERLOAD).text(call.arguments().overload());
+    }
+    if (call.arguments().typeArguments() != null) {
+      out.raw(TYPE_ARGUMENTS).text(call.arguments().typeArguments());
     }
     Caller caller = call.caller();
     if (caller.callId() != Call.NOT_REPEATED) {

@@ -14,19 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Gives the arguments of a collection or a map the classes of its contents. Java erases these, and declares {@code
- * contains} and {@code get} with {@code Object}, so a 7 would arrive as a Long and never find the Integer.
+ * Gives the arguments of a collection, a map or another generic class the classes of its contents. Java erases these,
+ * and declares {@code contains} and {@code get} with {@code Object}, so a 7 would arrive as a Long and never find the
+ * Integer.
  */
 final class ItemTypes {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
   private static final int SAMPLE = 100;
 
   private final JavaType owner;
+  private final JavaType named; // the supertype whose arguments were given; null for none
   private final JavaType key; // for a collection, the item
   private final JavaType value;
   private boolean isGuessed;
+  private boolean haveContents;
 
   /** The instance is null if there is none yet. Only a subclass that names the types reveals them then. */
   ItemTypes(JavaType type, Object instance) {
@@ -35,16 +39,29 @@ final class ItemTypes {
     Map<?, ?> map = instance instanceof Map<?, ?> given ? given : Map.of();
     key = typeOf(container, 0, instance instanceof Collection<?> items ? items : map.keySet());
     value = isMap ? typeOf(container, 1, map.values()) : key;
-    owner = key.isJavaLangObject() && value.isJavaLangObject() ? null : specialized(type, isMap);
+    named = null;
+    owner = key.isJavaLangObject() && value.isJavaLangObject() ? null : TypeArguments.applyTo(type,
+        isMap ? TYPES.constructMapType(Map.class, key, value) : TYPES.constructCollectionType(Collection.class, key));
   }
 
-  private JavaType specialized(JavaType type, boolean isMap) {
-    try {
-      return TYPES.constructSpecializedType(isMap ? TYPES.constructMapType(Map.class, key, value)
-          : TYPES.constructCollectionType(Collection.class, key), type.getRawClass());
-    } catch (IllegalArgumentException declaresOthers) {
-      return type;
-    }
+  /** The arguments of a caller's proxy are only a hint, because other callers may mean other types. */
+  ItemTypes(JavaType type, JavaType named, boolean isHint) {
+    this.named = named;
+    isGuessed = isHint;
+    owner = TypeArguments.applyTo(type, named);
+    JavaType container = Stream.of(named, owner).flatMap(each -> Stream.of(Map.class, Collection.class)
+        .map(each::findSuperType)).filter(Objects::nonNull).findFirst().orElse(named);
+    key = container.containedTypeOrUnknown(0);
+    value = container.containedTypeOrUnknown(container.containedTypeCount() - 1);
+  }
+
+  /** Whether a parameter of this type may stand for contents. */
+  static boolean isErased(Type declared) {
+    return declared == Object.class || isAnyCollection(declared) || TypeArguments.areIn(declared);
+  }
+
+  private static boolean isAnyCollection(Type declared) {
+    return declared.getTypeName().matches("java\\.(util\\.Collection|lang\\.Iterable)<\\?>");
   }
 
   private JavaType typeOf(JavaType container, int index, Collection<?> contents) {
@@ -55,22 +72,46 @@ final class ItemTypes {
     List<Class<?>> classes = contents.stream().limit(SAMPLE).filter(Objects::nonNull)
         .<Class<?>>map(each -> each instanceof Enum<?> constant ? constant.getDeclaringClass() : each.getClass())
         .distinct().toList();
+    haveContents |= !classes.isEmpty();
     isGuessed |= classes.size() == 1;
     return classes.size() == 1 ? TYPES.constructType(classes.get(0)) : TypeFactory.unknownType();
   }
 
+  /** Whether the instance had contents of an erased type. They say more than any caller. */
+  boolean haveContents() {
+    return haveContents;
+  }
+
   MethodForm applyTo(MethodForm form) {
     return owner == null ? form : form.taking(IntStream.range(0, form.parameters().size())
-        .mapToObj(i -> preferring(typeOf(form.method(), i), form.parameters().get(i))).toList());
+        .mapToObj(i -> conversionOf(form, i)).toList());
+  }
+
+  Conversion conversionOf(MethodForm form, int parameter) {
+    return preferring(typeOf(form.method(), parameter), form.parameters().get(parameter));
   }
 
   private JavaType typeOf(Method method, int parameter) {
     Type declared = method.getGenericParameterTypes()[parameter];
     if (declared == Object.class) {
-      return parameter > 0 || method.getName().equals("containsValue") ? value : key;
+      return typeOfObject(method, parameter);
+    } else if (isAnyCollection(declared)) {
+      return TYPES.constructCollectionType(List.class, key);
     }
-    return declared.getTypeName().equals("java.util.Collection<?>") ? TYPES.constructCollectionType(List.class, key)
-        : MethodForm.resolve(owner, method, declared);
+    // A proxy and an anonymous class have no type parameters, so only the supertype's declaration has the arguments.
+    return Stream.ofNullable(named).flatMap(each -> Stream.of(each.getRawClass().getMethods()))
+        .filter(each -> !each.isBridge() && PlainClass.haveSameSignature(each, method)).findFirst()
+        .map(each -> MethodForm.resolve(named, each, each.getGenericParameterTypes()[parameter]))
+        .orElseGet(() -> MethodForm.resolve(owner, method, declared));
+  }
+
+  /** A table has three type arguments, and the second is the key of a column. */
+  private JavaType typeOfObject(Method method, int parameter) {
+    if (named != null && named.containedTypeCount() > 2 && !owner.isContainerType()
+        && (parameter == 1 || method.getName().equals("containsColumn"))) {
+      return named.containedType(1);
+    }
+    return parameter > 0 || method.getName().equals("containsValue") ? value : key;
   }
 
   /** The contents are only a hint: a {@code List<Object>} that has numbers still takes any value as it is. */

@@ -61,6 +61,7 @@ public final class PlainClass {
   private final boolean isSimple;
   private final BlockingCode blocking;
   private final ItemTypes items;
+  private final CallersTypes callersTypes; // null unless type arguments are unknown
   private final Conversions arguments = new Conversions(Conversions.TypeUse.ANY);
   private final List<PlainMethod> callable = new ArrayList<>();
   private final SortedMap<String, String> reasons = new TreeMap<>();
@@ -73,12 +74,17 @@ public final class PlainClass {
    * @throws IllegalArgumentException if no method with one of these names can be called
    */
   public PlainClass(Class<?> type, Object instance, Set<String> exposed) {
-    this(type, instance, exposed, Set.of());
+    this(type, instance, exposed, Set.of(), null);
   }
 
-  /** @param remote the interfaces that the deployment declares to travel by reference */
-  public PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<Class<?>> remote) {
-    this(TypeFactory.defaultInstance().constructType(type), instance, exposed, null, remote, null);
+  /**
+   * Reads a class with what its deployment declares.
+   *
+   * @param remote the interfaces that travel by reference
+   * @param typed the class or a supertype, with its type arguments; null for none
+   */
+  public PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<Class<?>> remote, JavaType typed) {
+    this(TypeFactory.defaultInstance().constructType(type), instance, exposed, null, remote, typed, null);
   }
 
   /**
@@ -86,11 +92,15 @@ public final class PlainClass {
    * @param ofParent null unless the type is the interface of a child
    */
   private PlainClass(JavaType own, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
-      BlockingCode ofParent) {
+      JavaType typed, BlockingCode ofParent) {
     this.remote = remote;
     type = own.getRawClass();
     proxy = FrameworkProxy.isGenerated(type) ? new FrameworkProxy(type, instance) : null;
-    generic = proxy == null ? own : TypeFactory.defaultInstance().constructType(proxy.behind());
+    JavaType erased = proxy == null ? own : TypeFactory.defaultInstance().constructType(proxy.behind());
+    if (typed != null) {
+      TypeArguments.requireFit(erased, typed);
+    }
+    generic = typed == null ? erased : TypeArguments.applyTo(erased, typed);
     this.reading = reading == null ? Set.of() : reading;
     List<Method> present = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
@@ -100,9 +110,12 @@ public final class PlainClass {
     List<Method> all = proxy == null ? present : present.stream().flatMap(each -> proxy.declarationOf(each)
         .or(() -> Optional.of(each).filter(named -> exposed.contains(named.getName()))).stream()).distinct().toList();
     List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
-    isSimple = reading == null && isSimple(present.stream().filter(each -> !each.isBridge()).toList(), exposed);
+    isSimple = reading == null && typed == null
+        && isSimple(present.stream().filter(each -> !each.isBridge()).toList(), exposed);
     blocking = ofParent != null ? ofParent : new BlockingCode(type, isSimple);
-    items = isSimple ? null : new ItemTypes(generic, instance);
+    items = isSimple ? null : typed == null ? new ItemTypes(generic, instance) : new ItemTypes(erased, typed, false);
+    callersTypes = typed == null && CallersTypes.matterFor(generic) && (isSimple || !items.haveContents())
+        ? new CallersTypes(generic, instance != null) : null;
     (isSimple && proxy == null ? declared : withoutOverridden(all)).forEach(this::read);
     leaveOut(this::spoilsRead, "it takes a reference, and may write although its overloads only read; rename it, or "
         + "mark it @Operation(reads = true)");
@@ -124,13 +137,15 @@ public final class PlainClass {
   }
 
   /** Reads a class of which nothing is guessed, so no class is simple. Throws as the constructor does. */
-  public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading, Set<Class<?>> remote) {
-    return new PlainClass(TypeFactory.defaultInstance().constructType(type), null, exposed, reading, remote, null);
+  public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
+      JavaType typed) {
+    return new PlainClass(TypeFactory.defaultInstance().constructType(type), null, exposed, reading, remote, typed,
+        null);
   }
 
   /** Reads the interface of a child. It may share fields with its parent, so its methods run on the same threads. */
   public PlainClass child(JavaType declared) {
-    return new PlainClass(declared, null, Set.of(), Set.of(), remote, blocking);
+    return new PlainClass(declared, null, Set.of(), Set.of(), remote, null, blocking);
   }
 
   /** Whether objects of this type travel by reference. */
@@ -270,11 +285,13 @@ public final class PlainClass {
       }
       List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
           .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
-      callable.add(new PlainMethod(isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name())),
+      MethodForm typed = isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name()));
+      callable.add(new PlainMethod(callersTypes == null ? typed : callersTypes.applyTo(typed),
           ExpectedValue.around(handleOf(method, overridden), overridden), shape,
           overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
           BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple,
-          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null));
+          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null,
+          callersTypes));
       reasons.put(Signatures.of(method), "");
     } catch (IllegalArgumentException unfit) {
       reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());

@@ -31,11 +31,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param takesReferences whether a parameter is a listener, or can hold a proxy
  * @param returnsReference whether its result is declared as a remote interface
  * @param isBehindProxy whether a framework has generated the class of its object
+ * @param callersTypes null unless the type arguments of its class are unknown
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
     BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass,
-    boolean isSaidToRead, boolean takesReferences, boolean returnsReference, boolean isBehindProxy) {
+    boolean isSaidToRead, boolean takesReferences, boolean returnsReference, boolean isBehindProxy,
+    CallersTypes callersTypes) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 
@@ -72,7 +74,7 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
   }
 
   /** Nobody can mark the JDK's methods, and the dashboard shows only what it knows to be a read. */
-  private boolean isKnownToRead() {
+  public boolean isKnownToRead() {
     Class<?> owner = form.method().getDeclaringClass();
     return !isOfSimpleClass && owner.getName().startsWith("java.util.")
         && (owner.getPackageName().endsWith(".atomic") ? form.name().matches("get|sum")

@@ -1,0 +1,98 @@
+package io.holdfast.client.plain;
+
+import static io.holdfast.kit.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.holdfast.kit.LogLines;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.plain.CallersTypes;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Shares instances of generic classes, whose type arguments Java has erased. */
+class GenericClassesTest extends WithHost {
+  record Seat(int row) {
+  }
+
+  public static class Slot<T> {
+    private T content;
+
+    public void fill(T given) {
+      content = given;
+    }
+  }
+
+  interface SlotView<T> {
+    Future<Void> fill(T given);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BARE", "INTERFACES"})
+  void theTypesOfTheFirstProxyApplyToEveryCaller(Proxying way) {
+    Cache<Integer, String> local = CacheBuilder.newBuilder().build();
+    local.put(1, "one");
+    String name = share(way.around(local));
+    call(name, "get_if_present", 5);
+    Cache<Integer, String> cache = objects.blocking().existing(Cache.class, name, Integer.class, String.class);
+    assertThat(cache.getIfPresent(1)).isEqualTo("one");
+    cache.put(1, "uno");
+    call(name, "put", 2, "due");
+    assertThat(local.asMap()).isEqualTo(Map.of(1, "uno", 2, "due"));
+    cache.invalidateAll(List.of(1));
+    assertThat(local.asMap()).containsOnlyKeys(2);
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // the class of a view is raw
+  void aViewGivesNestedTypesToASimpleClass() {
+    Slot<Set<Short>> slot = new Slot<>();
+    SlotView<Set<Short>> view = objects.existing(SlotView.class, share(slot),
+        new TypeReference<Set<Short>>() { }.getType());
+    await(view.fill(Set.of((short) 1)));
+    assertThat(slot.content).containsExactly((short) 1);
+  }
+
+  @Test
+  void whatAnUntypedCallerHasStoredIsStillFound() {
+    String name = share(new TreeMap<>());
+    call(name, "put", 1, "one");
+    Map<Integer, String> map = objects.blocking().existing(Map.class, name, Integer.class, String.class);
+    try (LogLines log = new LogLines(CallersTypes.class)) {
+      assertThat(map.put(1, "uno")).isEqualTo("one");
+      assertThat(map.get(1)).isEqualTo("uno");
+      assertThat(log.messages()).singleElement().asString().contains("an earlier caller", "typeArguments");
+    }
+  }
+
+  @Test
+  void askingForTheSizeChoosesNoTypes() {
+    List<Long> local = new ArrayList<>();
+    String name = share(local);
+    List<Short> ofReader = objects.blocking().existing(List.class, name, Short.class);
+    assertThat(ofReader.size()).isZero();
+    call(name, "add", 1);
+    assertThat(local).containsExactly(1L);
+  }
+
+  @Test
+  void aCallerCannotNameAnyOtherClass() {
+    for (String type : List.of(Seat.class.getName(), "java.util.List<", "", ";;",
+        "java.util.Map<java.lang.String,java.lang.Integer>" + ";".repeat(1_000))) {
+      Slot<Object> slot = new Slot<>();
+      await(objects.call(share(slot), "fill", Arguments.positional(DictValue.of("row", 1))
+          .withTypeArguments("View;T=" + type)));
+      assertThat(slot.content).isEqualTo(Map.of("row", 1L));
+    }
+  }
+}
