@@ -3,6 +3,7 @@ package io.holdfast.bridge;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.NoneValue;
@@ -30,7 +31,7 @@ final class CallScanner {
   private enum Field {
     TYPE("type"), ADDRESS("address"), REPLY_ADDRESS("replyAddress"), HEADERS("headers"), BODY("body"),
     OP("op"), ARGS("args"), CALL("call"), FLOOR("floor"), INCARNATION("incarnation"), TIMEOUT("timeout"),
-    HOLDER("holder"), KEY(IdempotencyKey.FIELD), OVERLOAD("overload");
+    HOLDER("holder"), KEY(IdempotencyKey.FIELD), OVERLOAD("overload"), TYPE_ARGUMENTS(TypeArguments.FIELD);
 
     private static final Field[][] BY_INITIAL = new Field[256][0];
 
@@ -165,6 +166,10 @@ final class CallScanner {
       case KEY -> {
         call.idempotencyKey = idempotencyKey();
         return call.idempotencyKey != null;
+      }
+      case TYPE_ARGUMENTS -> {
+        call.typeArguments = plainText();
+        return call.typeArguments != null;
       }
       case OVERLOAD -> {
         call.overload = plainText();

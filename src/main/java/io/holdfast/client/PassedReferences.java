@@ -84,7 +84,8 @@ final class PassedReferences extends ReferenceScope {
   /** The arguments with the references that were found. */
   Arguments in(Arguments given) {
     return placeholders.isEmpty() ? given : Arguments.positional(IntStream.range(0, given.size())
-        .mapToObj(i -> in(given.value(i))).toArray(Value[]::new)).forOverload(given.overload());
+        .mapToObj(i -> in(given.value(i))).toArray(Value[]::new)).forOverload(given.overload())
+        .withTypeArguments(given.typeArguments());
   }
 
   Value in(Value value) {
