@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.access.Principal;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
@@ -864,13 +865,13 @@ public final class Host implements Shareable {
    * @return fails with {@code WrongType} if the name is taken
    */
   public Future<HostOperations.Created> deployPlain(String name, Object instance, String... exposed) {
-    return deployPlain(name, instance, exposed, Set.of(), () -> SharedObject.ofPlain(instance));
+    return deployPlain(name, instance, exposed, Set.of(), null, () -> SharedObject.ofPlain(instance));
   }
 
   Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed, Set<Class<?>> remote,
-      Supplier<SharedObject<?>> factory) {
+      JavaType typed, Supplier<SharedObject<?>> factory) {
     ObjectType type = BuiltInTypes.withDistinctName(typeNameOf(instance.getClass()),
-        distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed), remote));
+        distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed), remote, typed));
     return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory).onSuccess(made -> {
       if (instance instanceof StateForm) {
         log.warn("'{}' is not stored, although its class implements StateForm: an instance that you deploy lives only "

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.SharedObject;
@@ -9,6 +11,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,12 +45,14 @@ public final class SharedVerticle implements Deployable {
   private final OnOneNode deployment; // null if there is a recipe
   private final Recipe recipe;
   private final Set<Class<?>> remote; // null for a declared type
+  private final JavaType typed; // null unless type arguments were given
 
   private interface OnOneNode {
-    Future<?> deploy(Host host, Context context, Set<Class<?>> remote);
+    Future<?> deploy(Host host, Context context, Set<Class<?>> remote, JavaType typed);
   }
 
-  private SharedVerticle(String name, Set<Class<?>> remote, OnOneNode deployment) {
+  private SharedVerticle(String name, Set<Class<?>> remote, JavaType typed, OnOneNode deployment) {
+    this.typed = typed;
     this.remote = remote;
     this.name = name;
     this.deployment = deployment;
@@ -57,6 +62,7 @@ public final class SharedVerticle implements Deployable {
   private SharedVerticle(Recipe recipe) {
     name = recipe.name();
     remote = recipe.remote();
+    typed = recipe.typed();
     deployment = null;
     this.recipe = recipe;
   }
@@ -91,7 +97,7 @@ public final class SharedVerticle implements Deployable {
       String[] exposed) {
     return new SharedVerticle(new Recipe(Objects.requireNonNull(name, "name"), Objects.requireNonNull(type, "type"),
         Objects.requireNonNull(factory, "factory"), storesFields, with(Set.of(), exposed), Set.of(), Set.of(),
-        Set.of()));
+        Set.of(), null));
   }
 
   /**
@@ -104,7 +110,7 @@ public final class SharedVerticle implements Deployable {
     Recipe own = recipe().orElseThrow(() -> new IllegalStateException("reading() is for durable objects and "
         + "singletons; mark the methods @Operation(reads = true) instead"));
     return new SharedVerticle(new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
-        with(own.reading(), methods), own.without(), remote));
+        with(own.reading(), methods), own.without(), remote, typed));
   }
 
   /**
@@ -117,7 +123,7 @@ public final class SharedVerticle implements Deployable {
     Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
         + "durable objects, because no others store their fields; leave it out"));
     return new SharedVerticle(new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
-        with(own.without(), fields), remote));
+        with(own.without(), fields), remote, typed));
   }
 
   /**
@@ -137,9 +143,27 @@ public final class SharedVerticle implements Deployable {
             + "own that is neither sealed, nor a collection, nor annotated for Jackson");
       }
     }
-    return recipe == null ? new SharedVerticle(name, with(remote, interfaces), deployment)
+    return recipe == null ? new SharedVerticle(name, with(remote, interfaces), typed, deployment)
         : new SharedVerticle(new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(), recipe.exposed(),
-            recipe.reading(), recipe.without(), with(remote, interfaces)));
+            recipe.reading(), recipe.without(), with(remote, interfaces), typed));
+  }
+
+  /**
+   * Returns an object of a generic class whose methods get arguments of these types, from callers in any language:
+   * {@code ofPlain("prices", cache).typeArguments(Cache.class, Integer.class, Price.class)}.
+   *
+   * @param generic the object's class, or a class or interface that it inherits from. Otherwise the deployment fails
+   * @throws IllegalArgumentException unless there is one argument for each type parameter
+   * @throws IllegalStateException for an object of a declared type
+   */
+  public SharedVerticle typeArguments(Class<?> generic, Type... arguments) {
+    if (remote == null) {
+      throw new IllegalStateException("typeArguments() is for plain classes; leave it out");
+    }
+    JavaType given = TypeArguments.of(generic, arguments);
+    return recipe == null ? new SharedVerticle(name, remote, given, deployment)
+        : new SharedVerticle(new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(), recipe.exposed(),
+            recipe.reading(), recipe.without(), remote, given));
   }
 
   private static <T> Set<T> with(Set<T> names, T[] more) {
@@ -152,7 +176,7 @@ public final class SharedVerticle implements Deployable {
    * @param factory makes a new object for each deployment
    */
   public static <T extends SharedObject<?>> SharedVerticle of(String name, Class<T> type, Supplier<T> factory) {
-    return new SharedVerticle(name, null, (host, context, none) ->
+    return new SharedVerticle(name, null, null, (host, context, none, untyped) ->
         host.deploy(name, type, () -> ObjectDeployment.make(context, factory)));
   }
 
@@ -163,8 +187,8 @@ public final class SharedVerticle implements Deployable {
    */
   public static SharedVerticle ofPlain(String name, Object instance, String... exposed) {
     String[] methods = exposed.clone();
-    return new SharedVerticle(name, Set.of(), (host, context, remote) -> host.deployPlain(name, instance, methods,
-        remote, () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
+    return new SharedVerticle(name, Set.of(), null, (host, context, remote, typed) -> host.deployPlain(name, instance,
+        methods, remote, typed, () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
   }
 
   /**
@@ -195,7 +219,7 @@ public final class SharedVerticle implements Deployable {
       return RecipeDeployment.deploy(recipe, (ContextInternal) context);
     }
     return Host.start(context.owner(), new HostOptions()).compose(host ->
-        deployment.deploy(host, context, remote).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
+        deployment.deploy(host, context, remote, typed).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.OperationModel;
@@ -118,14 +119,15 @@ public final class ObjectType {
   /** As {@link #ofPlainInstance}. The arguments of a collection get the classes of what it contains now. */
   @ApiStatus.Internal
   public static ObjectType ofInstance(String name, Object instance, Set<String> exposed) {
-    return ofInstance(name, instance, exposed, Set.of());
+    return ofInstance(name, instance, exposed, Set.of(), null);
   }
 
-  /** The same with further interfaces that travel by reference. */
+  /** The same with further interfaces that travel by reference, and with type arguments, which may be null. */
   @ApiStatus.Internal
-  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote) {
+  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote,
+      JavaType typed) {
     Class<?> type = instance.getClass();
-    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote, null)),
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed, remote, typed)),
         Options.none(name), false);
   }
 
@@ -140,7 +142,7 @@ public final class ObjectType {
   @ApiStatus.Internal
   public static ObjectType ofRecipe(String name, Recipe recipe) {
     return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
-        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), null)));
+        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), recipe.typed())));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {

@@ -1,5 +1,6 @@
 package io.holdfast.object.instance;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateForm;
@@ -17,10 +18,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param reading the Java names of the methods that change nothing
  * @param without the fields that are not stored
  * @param remote further interfaces that travel by reference
+ * @param typed the class or a supertype, with its type arguments; null for none
  */
 @ApiStatus.Internal
 public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean storesFields, Set<String> exposed,
-    Set<String> reading, Set<String> without, Set<Class<?>> remote) {
+    Set<String> reading, Set<String> without, Set<Class<?>> remote, JavaType typed) {
 
   /**
    * What a class makes of a stored state.

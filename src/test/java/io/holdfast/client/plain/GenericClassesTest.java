@@ -2,10 +2,15 @@ package io.holdfast.client.plain;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.plain.CallersTypes;
@@ -83,6 +88,39 @@ class GenericClassesTest extends WithHost {
     assertThat(ofReader.size()).isZero();
     call(name, "add", 1);
     assertThat(local).containsExactly(1L);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BARE", "INTERFACES"})
+  void aDeploymentNamesAnyTypes(Proxying way) {
+    Cache<Seat, Short> cache = CacheBuilder.newBuilder().build();
+    String name = "prices-" + way;
+    await(vertx().deployVerticle(SharedVerticle.ofPlain(name, way.around(cache))
+        .typeArguments(Cache.class, Seat.class, Short.class)));
+    call(name, "put", Map.of("row", 1), 5);
+    assertThat(cache.asMap()).isEqualTo(Map.of(new Seat(1), (short) 5));
+    assertThat(call(name, "get_if_present", Map.of("row", 1))).isEqualTo(5L);
+    assertThatThrownBy(() -> call(name, "put", "first", 5)).isInstanceOf(BadArguments.class);
+  }
+
+  @Test
+  void aSingletonTakesTypeArgumentsToo() {
+    Table<Integer, Short, Byte> table = HashBasedTable.create();
+    table.put(1, (short) 2, (byte) 3);
+    await(vertx().deployVerticle(SharedVerticle.singleton("table", Table.class, () -> table)
+        .typeArguments(Table.class, Integer.class, Short.class, Byte.class).reading("get")));
+    assertThat(List.of(call("table", "get", 1, 2), call("table", "contains_column", 2),
+        call("table", "contains_value", 3))).containsExactly(3L, true, true);
+  }
+
+  @Test
+  void typeArgumentsMustFitTheClass() {
+    SharedVerticle names = SharedVerticle.ofPlain("names", new ArrayList<String>() { });
+    assertThatThrownBy(() -> names.typeArguments(List.class)).hasMessageContaining("type parameters [E]");
+    for (Class<?> generic : List.of(List.class, Set.class)) {
+      assertThatThrownBy(() -> await(vertx().deployVerticle(names.typeArguments(generic, Integer.class))))
+          .hasMessageContaining("is not a " + generic.getName() + "<java.lang.Integer>");
+    }
   }
 
   @Test
