@@ -510,6 +510,8 @@ export interface Failed extends HoldfastError {
   readonly arguments: any[];
   /** Its stack trace there; empty for errors of the built-in types. */
   readonly remoteStack: string;
+  /** Its fields that hold plain data, up to about 4 KB. Java's names are in snake case. */
+  readonly attributes: Record<string, any>;
 }
 
 /** The class of each error, by its code. */

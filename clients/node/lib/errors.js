@@ -28,11 +28,13 @@ for (const code of Object.keys(ERRORS)) {
 
 /** What the code of a shared object threw. `type` is its class, such as KeyError, and `remoteStack` its stack there. */
 errors.Failed = class Failed extends HoldfastError {
-  constructor(message, { type = 'Exception', arguments: given = [], stack = '' } = {}) {
+  constructor(message, { type = 'Exception', arguments: given = [], stack = '', attributes } = {}) {
     super(message);
     this.type = type;
     this.arguments = given;
     Object.defineProperty(this, 'remoteStack', { value: stack }); // not enumerable, so that a log stays short
+    const fields = Object.entries(attributes ?? {}).filter(([name]) => name !== '__class__'); // only Python needs that
+    Object.defineProperty(this, 'attributes', { value: Object.fromEntries(fields), writable: true });
   }
 };
 

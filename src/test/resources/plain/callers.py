@@ -70,6 +70,12 @@ asyncio.run(with_asyncio())
 with holdfast.Manager(BRIDGE, b"key") as m:
     check(lambda name: m.find("package_" + name))
     assert m.find("package_text").delete(1, 9).append("b").reverse().substring(0) == "ba"
+    try:
+        m.find("package_gateway").open()
+    except holdfast.Failed as moved:
+        assert (moved.code, moved.new_place) == (301, {"site": "b", "ports": [80]}), vars(moved)
+    else:
+        raise AssertionError("open() has not failed")
     m.run_actors(Order)
     check_booking(m.actor(Order, "1"))
 check_booking(holdfast.ActorKit(Order, "1").actor)

@@ -413,8 +413,10 @@ public abstract sealed class HoldfastException extends RuntimeException {
       return instance;
     }
 
-    /** The plain attributes of a Python actor's exception, as {@code io.holdfast.value.Value}; null for none. */
-    @ApiStatus.Internal
+    /**
+     * The exception's fields that hold plain data, up to about 4 KB, as an {@code io.holdfast.value.DictValue}. Java's
+     * names are in snake case, such as the {@code failure_code} of a {@code ReplyException}. Null if there are none.
+     */
     public Object attributes() {
       return attributes;
     }

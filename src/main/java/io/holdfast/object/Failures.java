@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.call.ExceptionFields;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.UnsuitableValue;
 import java.io.PrintWriter;
@@ -39,7 +40,7 @@ public final class Failures {
     }
     String message = messageOf(failure);
     return new Failed(failure.getClass().getName(), message, List.of(message), stackOf(failure), null,
-        superclassesOf(failure));
+        superclassesOf(failure), ExceptionFields.attributesOf(failure));
   }
 
   private static List<String> superclassesOf(Throwable failure) {

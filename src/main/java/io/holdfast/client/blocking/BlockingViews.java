@@ -36,6 +36,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class BlockingViews {
   private final BlockingClient client;
   private final Map<List<?>, TypeModel> models = new ConcurrentHashMap<>();
+  private final Map<TypeModel, OwnExceptions> exceptions = new ConcurrentHashMap<>();
   private final ThreadHolds lockHolds = new ThreadHolds();
   private final ThreadHolds readHolds = new ThreadHolds();
   private final ThreadHolds writeHolds = new ThreadHolds();
@@ -82,27 +83,27 @@ public final class BlockingViews {
   /**
    * An object of a plain class, through an interface that the class implements: {@code List<String> names =
    * objects.blocking().existing(List.class, "names", String.class)}. Arguments and results are copies. The JDK's common
-   * exceptions, and those that a method declares, are thrown as themselves, and others as {@code Failed}. A method that
-   * cannot be shared throws {@code NoSuchOperation} with the reason.
+   * exceptions, those that a method declares, and their subclasses are thrown as themselves, and others as {@code
+   * Failed}. A method that cannot be shared throws {@code NoSuchOperation} with the reason.
    *
    * @param valueTypes for the type variables of the interface, in their order
    */
   @SuppressWarnings("unchecked") // T is the interface, with its type arguments
   public <T> T existing(Class<? super T> view, String name, Type... valueTypes) {
     TypeModel model = model(view, false, valueTypes);
-    return (T) new InterfaceView(model, name, client.operationsOf(model, name), false).proxyOf(view);
+    return (T) proxy(model, name, client.operationsOf(model, name), false);
   }
 
   /**
    * As {@link #existing}, for code that was written for RMI. A method that declares {@code RemoteException} throws one
    * in place of Holdfast's errors: {@code NoSuchObjectException} if the object is gone, and {@code ConnectException} if
    * it is unreachable and the call has not run. The proxy also takes and returns the interfaces that only the
-   * deployment declares remote.
+   * deployment declares remote, and throws unchecked exceptions as themselves even if no method declares them.
    */
   @SuppressWarnings("unchecked") // as above
   public <T> T remote(Class<? super T> view, String name, Type... valueTypes) {
     TypeModel model = model(view, true, valueTypes);
-    return (T) new InterfaceView(model, name, client.operationsOf(model, name), true).proxyOf(view);
+    return (T) proxy(model, name, client.operationsOf(model, name), true);
   }
 
   /**
@@ -113,8 +114,12 @@ public final class BlockingViews {
   @ApiStatus.Internal
   public Object received(RefValue object, JavaType type, Type... valueTypes) {
     TypeModel model = model(type.getRawClass(), true, valueTypes);
-    return new InterfaceView(model, object.name(), client.operationsOf(model, object, type), true)
-        .proxyOf(type.getRawClass());
+    return proxy(model, object.name(), client.operationsOf(model, object, type), true);
+  }
+
+  private Object proxy(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote) {
+    OwnExceptions thrown = exceptions.computeIfAbsent(model, first -> new OwnExceptions(model.declaration(), isRemote));
+    return new InterfaceView(model, name, operations, isRemote, thrown).proxyOf(model.declaration());
   }
 
   private TypeModel model(Class<?> view, boolean isRemote, Type... valueTypes) {

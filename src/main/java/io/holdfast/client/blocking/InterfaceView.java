@@ -32,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 
 /**
@@ -39,8 +41,8 @@ import java.util.stream.Collectors;
  *
  * @param isRemote whether its methods throw the {@code RemoteException} that they declare
  */
-record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote)
-    implements BlockingClient.Wrapper {
+record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote,
+    OwnExceptions exceptions) implements BlockingClient.Wrapper {
   /** These only read a collection, but take a function or an array of the caller. So they run on a copy. */
   private static final Set<String> ON_COPY = Set.of("forEach", "spliterator", "toArray", "listIterator");
 
@@ -85,16 +87,24 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     try {
       return answer.result();
     } catch (Failed failed) {
-      throw OwnExceptions.of(failed, method);
+      throw exceptions.of(failed, method);
     } catch (HoldfastException failure) {
       throw isRemote ? RmiErrors.of(failure, method) : failure;
     }
   }
 
   private CompletableFuture<?> stageOf(Future<?> answer, Method method) {
-    return answer.recover(failure -> Future.failedFuture(
-        failure instanceof Failed failed ? OwnExceptions.of(failed, method) : failure)).toCompletionStage()
-        .toCompletableFuture();
+    CompletableFuture<Object> stage = new CompletableFuture<>();
+    answer.onComplete(stage::complete, failure -> {
+      if (failure instanceof Failed failed) {
+        Executor thread = exceptions.mayLoadClass(failed, method) ? ForkJoinPool.commonPool() : Runnable::run;
+        CompletableFuture.supplyAsync(() -> exceptions.of(failed, method), thread).exceptionally(noCopy -> failed)
+            .thenAccept(stage::completeExceptionally);
+      } else {
+        stage.completeExceptionally(failure);
+      }
+    });
+    return stage;
   }
 
   private static Future<?> onCallersContext(CompletionStage<?> stage) {

@@ -1,18 +1,33 @@
 package io.holdfast.client.blocking;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import java.lang.reflect.Constructor;
+import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
 import java.util.ConcurrentModificationException;
 import java.util.EmptyStackException;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Makes the exception that a local call would have thrown. An answer chooses among known classes, and loads none. */
+/**
+ * Chooses the exception that a local call would have thrown, for the proxies of one interface. An answer can name a
+ * class of the caller, but that is initialized only if the method may throw it, and its constructors never run.
+ * Thread-safe.
+ */
 final class OwnExceptions {
+  private static final Logger log = LoggerFactory.getLogger(OwnExceptions.class);
+  /** Of the names that are looked up, and of the warnings. A class loader remembers every name that it is asked for. */
+  private static final int MOST = 1_000;
+  private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\p{Nd}_$.]{1,500}");
   private static final List<Class<?>> OF_JDK = List.of(ArithmeticException.class, ArrayIndexOutOfBoundsException.class,
       ClassCastException.class, ConcurrentModificationException.class, DateTimeException.class,
       EmptyStackException.class, IllegalArgumentException.class, IllegalStateException.class,
@@ -20,46 +35,89 @@ final class OwnExceptions {
       NumberFormatException.class, SecurityException.class, StringIndexOutOfBoundsException.class,
       UnsupportedOperationException.class);
 
-  private OwnExceptions() {
+  private final ClassLoader loader;
+  private final boolean throwsAll;
+  private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+  /** Without {@code throwsAll}, an exception that the method does not name stays a {@link Failed}, as callers expect. */
+  OwnExceptions(Class<?> view, boolean throwsAll) {
+    loader = RemoteTypes.isOfJdk(view) ? Thread.currentThread().getContextClassLoader() : view.getClassLoader();
+    this.throwsAll = throwsAll;
   }
 
-  /** Returns an exception of the nearest known class, with the failure as its cause; otherwise the failure itself. */
-  static Throwable of(Failed failure, Method method) {
-    List<Class<?>> known = Stream.concat(Stream.of(method.getExceptionTypes()), OF_JDK.stream())
-        .filter(each -> !each.isInstance(failure)).toList();
-    return Stream.concat(Stream.of(failure.type()), failure.superclasses().stream())
-        .flatMap(name -> known.stream().filter(each -> each.getName().equals(name)))
-        .flatMap(each -> Stream.of(withMessage(each, failure.getMessage()), make(each))).filter(Objects::nonNull)
-        .findFirst().map(made -> withCause(made, failure)).orElse(failure);
-  }
-
-  /** A constructor may put words around its argument, which the message has already. */
-  private static Throwable withMessage(Class<?> type, String message) {
-    Throwable made = make(type, message);
-    String whole = made == null ? "" : String.valueOf(made.getMessage());
-    int start = whole.indexOf(message);
-    int end = start + 2 * message.length() - whole.length();
-    return start < 0 || end < start ? made : make(type, message.substring(start, end));
-  }
-
-  /** Null if the class has no such constructor. */
-  private static Throwable make(Class<?> type, String... message) {
-    try {
-      Constructor<?> constructor = message.length == 0 ? type.getDeclaredConstructor()
-          : type.getDeclaredConstructor(String.class);
-      constructor.trySetAccessible();
-      return (Throwable) constructor.newInstance((Object[]) message);
-    } catch (ReflectiveOperationException none) {
-      return null;
+  /** Returns an exception of the nearest possible class, with the failure as its cause; otherwise the failure itself. */
+  Throwable of(Failed failure, Method method) {
+    List<String> names = namesOf(failure);
+    List<Class<?>> allowed = allowedBy(method, failure);
+    String loss = null;
+    for (String name : allowed.isEmpty() ? List.<String>of() : names) {
+      Class<?> named = allowed.stream().filter(each -> each.getName().equals(name)).findFirst().orElse(null);
+      Class<?> type = named != null ? named : find(name);
+      if (type == null) {
+        loss = loss == null ? "this program lacks its class" : loss;
+        continue;
+      } else if (type.isInstance(failure) || HoldfastException.class.isAssignableFrom(type)
+          || allowed.stream().noneMatch(each -> each.isAssignableFrom(type))) {
+        continue;
+      }
+      ExceptionCopy constructed = named == null ? null : ExceptionCopy.constructed(type, failure);
+      ExceptionCopy best = isTrue(constructed) ? constructed : ExceptionCopy.allocated(type, failure);
+      if (loss == null && !isTrue(best)) {
+        loss = "a copy lacks " + (best == null ? "its fields" : String.join(", ", best.missing()));
+      }
+      if (isTrue(best) || constructed != null) {
+        warn(failure, type, loss);
+        return (isTrue(best) ? best : constructed).causedBy(failure);
+      }
     }
+    if (allowed.stream().anyMatch(each -> names.contains(each.getName()))) {
+      warn(failure, Failed.class, loss);
+    }
+    return failure;
   }
 
-  private static Throwable withCause(Throwable made, Failed failure) {
-    try {
-      return made.initCause(failure);
-    } catch (IllegalStateException hasOne) {
-      made.addSuppressed(failure);
-      return made;
+  /** Whether {@link #of} may read a class file, which an event loop must not. */
+  boolean mayLoadClass(Failed failure, Method method) {
+    List<Class<?>> allowed = allowedBy(method, failure);
+    return !allowed.isEmpty() && !found.containsKey(failure.type())
+        && allowed.stream().noneMatch(each -> each.getName().equals(failure.type()));
+  }
+
+  private static List<String> namesOf(Failed failure) {
+    return Stream.concat(Stream.of(failure.type()), failure.superclasses().stream()).toList();
+  }
+
+  /** The classes that the proxy may throw, with their subclasses. A worker does not send the names of superclasses. */
+  private List<Class<?>> allowedBy(Method method, Failed failure) {
+    List<String> names = namesOf(failure);
+    return Stream.of(Stream.of(method.getExceptionTypes()).filter(each -> throwsAll || !each.isInstance(failure)),
+        OF_JDK.stream().filter(each -> names.contains(each.getName())),
+        Stream.ofNullable(throwsAll ? RuntimeException.class : null)).<Class<?>>flatMap(each -> each).toList();
+  }
+
+  /** Null if the caller has no such class. */
+  private Class<?> find(String name) {
+    if (!found.containsKey(name) && found.size() < MOST && CLASS_NAME.matcher(name).matches()) {
+      try {
+        found.put(name, Optional.of(Class.forName(name, false, loader)));
+      } catch (ClassNotFoundException | LinkageError absent) {
+        found.put(name, Optional.empty());
+      }
+    }
+    return found.getOrDefault(name, Optional.empty()).orElse(null);
+  }
+
+  private static boolean isTrue(ExceptionCopy copy) {
+    return copy != null && copy.missing().isEmpty();
+  }
+
+  private void warn(Failed failure, Class<?> thrown, String loss) {
+    if (loss != null && CLASS_NAME.matcher(failure.type()).matches() && warnings.size() < MOST
+        && warnings.add(failure.type())) {
+      log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
+          + "the class on both sides, a host of version 0.8 or later, and fields that are transient or hold at most "
+          + "4 KB of plain data", failure.type(), loss, thrown.getName());
     }
   }
 }

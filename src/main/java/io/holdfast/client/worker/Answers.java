@@ -5,9 +5,11 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.object.Failures;
+import io.holdfast.types.pool.ActorVerdict;
 import io.holdfast.types.pool.HostedObject;
 import io.holdfast.types.pool.TaskAnswer;
 import io.holdfast.types.pool.TaskError;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -69,7 +71,10 @@ final class Answers {
       String type = error instanceof BadArguments ? "TypeError" : error.code().label(); // as Python calls it
       told = new TaskError<>(type, error.getMessage(), Optional.empty(), Optional.empty(), Optional.empty());
     }
-    return new TaskAnswer<>(id, Value.none(), Optional.of(told), Optional.empty());
+    return new TaskAnswer<>(id, Value.none(), Optional.of(told), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty(), Optional.empty(), error instanceof Failed failed
+            && failed.attributes() instanceof DictValue fields ? Optional.of(ActorVerdict.of(fields))
+            : Optional.empty());
   }
 
   private static Value argument(Object object) {

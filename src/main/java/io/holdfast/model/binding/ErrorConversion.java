@@ -61,6 +61,7 @@ public final class ErrorConversion {
         ? Optional.of(DictValue.of(SUPERCLASSES, superclassesOf(failed))) : Optional.empty();
   }
 
+  /** Leaves out the exception's fields: a state or a result that holds the error can be read over HTTP. */
   private static Value write(HoldfastException error) {
     Map<Value, Value> all = new LinkedHashMap<>(DictValue.of("code", error.code().label(),
         "type", error instanceof Failed failed ? failed.type() : "", "message", error.getMessage()).entries());
@@ -78,7 +79,10 @@ public final class ErrorConversion {
     if (code != ErrorCode.FAILED) {
       return HoldfastException.of(code, message.value());
     }
-    Value superclasses = error.get("attributes") instanceof DictValue attributes ? attributes.get(SUPERCLASSES) : null;
-    return new Failed(type.value(), message.value(), List.of(message.value()), "", null, namesIn(superclasses));
+    Map<Value, Value> attributes = new LinkedHashMap<>(
+        error.get("attributes") instanceof DictValue sent ? sent.entries() : Map.of());
+    List<String> superclasses = namesIn(attributes.remove(Value.of(SUPERCLASSES)));
+    return new Failed(type.value(), message.value(), List.of(message.value()), "", null, superclasses,
+        attributes.isEmpty() ? null : new DictValue(attributes));
   }
 }

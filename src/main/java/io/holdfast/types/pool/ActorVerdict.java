@@ -32,6 +32,12 @@ public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty
         Optional.empty(), Optional.empty(), Optional.empty());
   }
 
+  /** Only the attributes of an exception, which is all that a function or a plain class has to add. */
+  public static ActorVerdict of(DictValue attributes) {
+    return new ActorVerdict(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.of(attributes), Optional.empty(), Optional.empty());
+  }
+
   public boolean declines(String what) {
     return unfit.equals(Optional.of(what));
   }

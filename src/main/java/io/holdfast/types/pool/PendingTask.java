@@ -248,7 +248,7 @@ final class PendingTask {
       throw failure;
     }
     answer.error().ifPresent(error -> {
-      throw TaskError.failure(error);
+      throw TaskError.failure(error, answer.verdict().flatMap(ActorVerdict::attributes));
     });
     return answer;
   }

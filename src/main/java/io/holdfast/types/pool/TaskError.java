@@ -1,6 +1,8 @@
 package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.call.PlainAttributes;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.List;
@@ -25,12 +27,17 @@ public record TaskError<V>(String type, String message, Optional<List<V>> argume
   /** What the caller gets. It has to fit any frame, so long texts are cut; the instance has them in full. */
   @ApiStatus.Internal
   public static Failed failure(TaskError<Value> error) {
+    return failure(error, Optional.empty());
+  }
+
+  static Failed failure(TaskError<Value> error, Optional<DictValue> attributes) {
     String message = error.message.length() <= LONGEST_MESSAGE ? error.message
         : error.message.substring(0, LONGEST_MESSAGE) + "…";
     List<Value> arguments = error.arguments.filter(all ->
         Weight.of(all, HEAVIEST_ARGUMENTS) < HEAVIEST_ARGUMENTS).orElse(List.of(Value.of(message)));
     String stack = error.stack.orElse("");
     return new Failed(error.type, message, arguments,
-        stack.substring(Math.max(0, stack.length() - LONGEST_STACK)), error.instance.orElse(null));
+        stack.substring(Math.max(0, stack.length() - LONGEST_STACK)), error.instance.orElse(null), List.of(),
+        attributes.flatMap(PlainAttributes::of).orElse(null));
   }
 }

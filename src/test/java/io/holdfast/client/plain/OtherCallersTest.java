@@ -51,7 +51,7 @@ class OtherCallersTest {
   private void shareFor(String caller) {
     Map.of("list", new ArrayList<>(List.of(5, 1, 0)), "text", new StringBuilder(), "bits", new BitSet(),
         "headers", new DefaultHttpHeaders(), "booking", new OwnNamesTest.PlainBooking(),
-        "books", new SharedMethodsTest.Books())
+        "books", new SharedMethodsTest.Books(), "gateway", new OwnExceptionsTest.FailingGateway())
         .forEach((name, instance) -> owner.deployPlain(caller + "_" + name, instance).await());
   }
 

@@ -1,0 +1,89 @@
+package io.holdfast.client.blocking;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.call.ExceptionFields;
+import io.holdfast.value.DictValue;
+import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * An exception of one class, made from a failure.
+ *
+ * @param missing what differs from the original: the names of fields, or the message
+ */
+record ExceptionCopy(Throwable made, List<String> missing) {
+  private static final String MESSAGE = "its message";
+
+  /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
+  static ExceptionCopy constructed(Class<?> type, Failed failure) {
+    ExceptionCopy copy = of(failure, message -> construct(type, message));
+    return copy != null ? copy : of(failure, message -> construct(type));
+  }
+
+  /** Runs no constructor of a user's class. Null if that is impossible. */
+  static ExceptionCopy allocated(Class<?> type, Failed failure) {
+    return of(failure, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure)));
+  }
+
+  /** A class may put words around the text that it is given, and the failure's message has those already. */
+  private static ExceptionCopy of(Failed failure, Function<String, Throwable> maker) {
+    String message = failure.getMessage();
+    ExceptionCopy first = filled(maker.apply(message), failure);
+    String whole = first == null || !first.missing.contains(MESSAGE) ? "" : messageOf(first.made, failure);
+    int start = whole.indexOf(message);
+    int end = start + 2 * message.length() - whole.length();
+    return start < 0 || end < start ? first : filled(maker.apply(message.substring(start, end)), failure);
+  }
+
+  private static ExceptionCopy filled(Throwable made, Failed failure) {
+    if (made == null) {
+      return null;
+    }
+    List<String> missing = new ArrayList<>();
+    try {
+      missing.addAll(ExceptionFields.of(made.getClass()).fill(made, fieldsOf(failure)));
+    } catch (LinkageError needsMissingClass) {
+      missing.add("its fields");
+    }
+    if (!messageOf(made, failure).equals(failure.getMessage())) {
+      missing.add(MESSAGE);
+    }
+    return new ExceptionCopy(made, missing);
+  }
+
+  private static DictValue fieldsOf(Failed failure) {
+    return failure.attributes() instanceof DictValue fields ? fields : DictValue.of();
+  }
+
+  /** A host sends the name of the class in place of an empty message. */
+  private static String messageOf(Throwable made, Failed failure) {
+    try {
+      String message = made.getMessage();
+      return message == null || message.isBlank() ? failure.type() : message;
+    } catch (RuntimeException needsMissingField) {
+      return "";
+    }
+  }
+
+  private static Throwable construct(Class<?> type, String... message) {
+    try {
+      Constructor<?> constructor = message.length == 0 ? type.getDeclaredConstructor()
+          : type.getDeclaredConstructor(String.class);
+      constructor.trySetAccessible();
+      return (Throwable) constructor.newInstance((Object[]) message);
+    } catch (ReflectiveOperationException none) {
+      return null;
+    }
+  }
+
+  Throwable causedBy(Failed failure) {
+    try {
+      return made.initCause(failure);
+    } catch (IllegalStateException hasOne) {
+      made.addSuppressed(failure);
+      return made;
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.holdfast.model.call;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.Names;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
+import io.holdfast.system.BareConstructors;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The fields that a class of exceptions adds to {@link Throwable}. The object's side sends those that hold plain data,
+ * and a proxy makes a copy with them. Immutable.
+ */
+@ApiStatus.Internal
+public final class ExceptionFields {
+  private static final String MESSAGE = "Message";
+  /** The JDK's fields are closed. These getters give the arguments of a public constructor, in their order. */
+  private static final Map<String, List<String>> OF_JDK = Map.of(
+      "java.lang.Throwable", List.of(MESSAGE),
+      "java.sql.SQLException", List.of(MESSAGE, "SQLState", "ErrorCode"),
+      "java.text.ParseException", List.of(MESSAGE, "ErrorOffset"),
+      "java.time.format.DateTimeParseException", List.of(MESSAGE, "ParsedString", "ErrorIndex"),
+      "java.util.MissingResourceException", List.of(MESSAGE, "ClassName", "Key"),
+      "java.util.regex.PatternSyntaxException", List.of("Description", "Pattern", "Index"),
+      "java.net.URISyntaxException", List.of("Input", "Reason", "Index"),
+      "java.nio.file.InvalidPathException", List.of("Input", "Reason", "Index"),
+      "java.nio.file.FileSystemException", List.of("File", "OtherFile", "Reason"));
+  private static final ClassValue<ExceptionFields> OF_CLASS = new ClassValue<>() {
+    @Override
+    protected ExceptionFields computeValue(Class<?> type) {
+      return new ExceptionFields(type);
+    }
+  };
+
+  private final Class<?> type;
+  private final Class<?> base;
+  private final Map<String, Field> fields = new LinkedHashMap<>();
+  private final Map<String, Method> getters = new LinkedHashMap<>();
+  private final List<String> unreachable = new ArrayList<>();
+  private volatile Constructor<?> bare; // made on first use, because that generates a class
+
+  private ExceptionFields(Class<?> type) {
+    this.type = type;
+    List<Field> declared = new ArrayList<>();
+    Class<?> owner = type;
+    for (; !OF_JDK.containsKey(owner.getName()); owner = owner.getSuperclass()) {
+      declared.addAll(List.of(owner.getDeclaredFields()));
+    }
+    base = owner;
+    OF_JDK.get(base.getName()).stream().filter(name -> !name.equals(MESSAGE))
+        .forEach(name -> getters.put(Names.snakeCase(name), gettersOf(base, name).findFirst().orElseThrow()));
+    for (Field each : declared) {
+      String name = Names.snakeCase(each.getName());
+      if (!Modifier.isStatic(each.getModifiers()) && !each.isSynthetic() && !isWithheld(each)
+          && (!each.trySetAccessible() || getters.containsKey(name) || fields.putIfAbsent(name, each) != null)) {
+        unreachable.add(name);
+      }
+    }
+  }
+
+  public static ExceptionFields of(Class<?> type) {
+    return OF_CLASS.get(type);
+  }
+
+  private static Stream<Method> gettersOf(Class<?> owner, String property) {
+    return Stream.of(owner.getMethods()).filter(each -> each.getParameterCount() == 0
+        && Stream.of("get", "is", "").anyMatch(prefix -> each.getName().equalsIgnoreCase(prefix + property)));
+  }
+
+  /** Whether the author keeps the field out of Java's serialization, or out of JSON. */
+  private boolean isWithheld(Field field) {
+    return Modifier.isTransient(field.getModifiers())
+        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+            .flatMap(each -> Stream.ofNullable(each.getAnnotation(JsonIgnoreProperties.class)))
+            .anyMatch(listed -> List.of(listed.value()).contains(field.getName()))
+        || Stream.<AccessibleObject>concat(Stream.of(field), gettersOf(type, field.getName()))
+            .anyMatch(ExceptionFields::isIgnored);
+  }
+
+  private static boolean isIgnored(AccessibleObject member) {
+    JsonIgnore ignore = member.getAnnotation(JsonIgnore.class);
+    JsonProperty property = member.getAnnotation(JsonProperty.class);
+    return ignore != null && ignore.value() || property != null && property.access() == JsonProperty.Access.WRITE_ONLY;
+  }
+
+  // ---------------------------------------------------------------- at the object
+
+  /** Returns the plain fields by name, or null for none. Never throws, because the error itself has to arrive. */
+  public static DictValue attributesOf(Throwable thrown) {
+    Map<Value, Value> all = new LinkedHashMap<>();
+    try {
+      ExceptionFields its = of(thrown.getClass());
+      its.getters.forEach((name, getter) -> PlainData.read(() -> getter.invoke(thrown))
+          .ifPresent(value -> all.put(Value.of(name), value)));
+      its.fields.forEach((name, field) -> PlainData.read(() -> field.get(thrown))
+          .ifPresent(value -> all.put(Value.of(name), value)));
+    } catch (RuntimeException | LinkageError needsMissingClass) {
+      return null;
+    }
+    return PlainAttributes.of(new DictValue(all)).orElse(null);
+  }
+
+  // ---------------------------------------------------------------- at the caller
+
+  /** Makes an exception with a constructor of the JDK, so no user's code runs. Null if that lacks an argument. */
+  public Throwable allocate(String message, DictValue sent) {
+    List<Object> arguments = new ArrayList<>();
+    if (OF_JDK.get(base.getName()).contains(MESSAGE)) {
+      arguments.add(message);
+    }
+    try {
+      getters.forEach((name, getter) -> arguments.add(
+          JavaValues.toJava(Objects.requireNonNull(sent.get(name)), getter.getReturnType())));
+      if (bare == null) {
+        bare = BareConstructors.of(type, Stream.of(base.getConstructors())
+            .filter(each -> each.getParameterCount() == arguments.size()
+                && !List.of(each.getParameterTypes()).contains(Throwable.class)).findFirst().orElseThrow());
+      }
+      return (Throwable) bare.newInstance(arguments.toArray());
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError impossible) {
+      return null;
+    }
+  }
+
+  /** Sets the fields that were sent and fit, and returns the names of the others. */
+  public List<String> fill(Throwable copy, DictValue sent) {
+    List<String> missing = new ArrayList<>(unreachable);
+    getters.forEach((name, getter) -> {
+      if (PlainData.read(() -> getter.invoke(copy)).filter(own -> own.equals(sent.get(name))).isEmpty()) {
+        missing.add(name);
+      }
+    });
+    fields.forEach((name, field) -> {
+      if (sent.get(name) == null || !trySet(copy, field, sent.get(name))) {
+        missing.add(name);
+      }
+    });
+    return missing;
+  }
+
+  private boolean trySet(Throwable copy, Field field, Value value) {
+    try {
+      JavaType owner = MethodForm.supertype(TypeFactory.defaultInstance().constructType(type),
+          field.getDeclaringClass());
+      field.set(copy, value == Value.none() && field.getType() != Optional.class ? null
+          : new Conversions(Conversions.TypeUse.ANY).of(field.getGenericType(), owner.getBindings()).toJava(value));
+      return true;
+    } catch (IllegalAccessException | RuntimeException unfit) {
+      return false;
+    }
+  }
+}

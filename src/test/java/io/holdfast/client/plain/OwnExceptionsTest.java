@@ -1,0 +1,204 @@
+package io.holdfast.client.plain;
+
+import static io.holdfast.kit.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.holdfast.client.worker.Workers;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.LogLines;
+import io.holdfast.model.JavaValues;
+import io.holdfast.object.Failures;
+import io.holdfast.types.pool.ActorReply;
+import io.holdfast.value.DictValue;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.PatternSyntaxException;
+import org.junit.jupiter.api.Test;
+
+/** What arrives of an exception, at a blocking proxy and in {@code Failed}. */
+class OwnExceptionsTest extends WithHost {
+  private static final String LOGGER = "io.holdfast.client.blocking.OwnExceptions";
+  private static final AtomicBoolean STRANGER_HAS_RUN = new AtomicBoolean();
+
+  public static class Refused extends Exception {
+    final int code;
+
+    public Refused(String message) {
+      this(500, message);
+    }
+
+    public Refused(int code, String message) {
+      super(message);
+      this.code = code;
+    }
+  }
+
+  record Mirror(String site, List<Short> ports) {
+  }
+
+  static final class Moved extends Refused {
+    final Mirror newPlace;
+    final transient String token = "secret";
+    @JsonIgnore
+    final String pin = "secret";
+
+    Moved(Mirror newPlace) {
+      super(301, "moved");
+      this.newPlace = newPlace;
+    }
+
+    @Override
+    public String getMessage() {
+      return super.getMessage() + " to " + newPlace.site();
+    }
+  }
+
+  static final class Burdened extends Refused {
+    final Object load;
+
+    Burdened(Object load) {
+      super(413, "heavy");
+      this.load = load;
+    }
+  }
+
+  static final class Stranger extends Error {
+    static {
+      STRANGER_HAS_RUN.set(true);
+    }
+  }
+
+  public interface Gateway {
+    void open() throws Refused, IOException, SQLException;
+
+    Future<Void> later();
+  }
+
+  public static class FailingGateway implements Gateway {
+    private Throwable failure = new Moved(new Mirror("b", List.of((short) 80)));
+
+    static FailingGateway with(Throwable failure) {
+      FailingGateway gateway = new FailingGateway();
+      gateway.failure = failure;
+      return gateway;
+    }
+
+    @Override
+    public void open() {
+      throw new CompletionException(failure);
+    }
+
+    @Override
+    public Future<Void> later() {
+      return Future.failedFuture(failure);
+    }
+  }
+
+  private Gateway throwing(Throwable failure) {
+    return objects.blocking().existing(Gateway.class, share(FailingGateway.with(failure)));
+  }
+
+  private <T extends Throwable> T copyOf(T original, Class<T> type) {
+    T copy = catchThrowableOfType(type, throwing(original)::open);
+    assertThat(copy).isExactlyInstanceOf(type).hasMessage(original.getMessage()).hasCauseInstanceOf(Failed.class);
+    return copy;
+  }
+
+  @Test
+  void aDeclaredExceptionAndItsSubclassKeepTheirFields() {
+    assertThat(copyOf(new Refused(404, "no such file"), Refused.class).code).isEqualTo(404);
+    Mirror mirror = new Mirror("b", List.of((short) 80));
+    Moved moved = copyOf(new Moved(mirror), Moved.class);
+    assertThat(List.of(moved.code, moved.newPlace)).containsExactly(301, mirror);
+    assertThat(((Failed) moved.getCause()).attributes()).asString().contains("new_place").doesNotContain("secret");
+  }
+
+  @Test
+  void theExceptionsOfTheJdkKeepTheirFields() {
+    SQLException sql = copyOf(new SQLTimeoutException("slow", "57014", 7), SQLTimeoutException.class);
+    assertThat(List.of(sql.getSQLState(), sql.getErrorCode())).containsExactly("57014", 7);
+    assertThat(copyOf(new NoSuchFileException("a", null, "gone"), NoSuchFileException.class).getFile()).isEqualTo("a");
+    assertThat(copyOf(new PatternSyntaxException("open", "a(", 2), PatternSyntaxException.class).getIndex())
+        .isEqualTo(2);
+    assertThat(catchThrowableOfType(DateTimeParseException.class,
+        throwing(new DateTimeParseException("no date", "soon", 1)).later()::await).getParsedString()).isEqualTo("soon");
+  }
+
+  @Test
+  void anUndeclaredExceptionIsFailedWithItsFieldsUnlessTheProxyIsRemote() {
+    String name = share(FailingGateway.with(new ReplyException(ReplyFailure.RECIPIENT_FAILURE, 42, "no")));
+    Gateway existing = objects.blocking().existing(Gateway.class, name);
+    assertThat(catchThrowableOfType(Failed.class, existing.later()::await).attributes())
+        .isEqualTo(JavaValues.toValue(Map.of("failure_type", ReplyFailure.RECIPIENT_FAILURE, "failure_code", 42)));
+    Gateway remote = objects.blocking().remote(Gateway.class, name);
+    assertThat(catchThrowableOfType(ReplyException.class, remote::open).failureCode()).isEqualTo(42);
+  }
+
+  @Test
+  void withoutATrueCopyTheDeclaredClassIsThrownAndTheLogSaysWhyOnce() {
+    List<Object> cycle = new ArrayList<>();
+    cycle.add(cycle);
+    try (LogLines log = new LogLines(LOGGER)) {
+      for (Object load : List.of(Thread.currentThread(), new DeliveryOptions(), "secret".repeat(1_000), cycle,
+          Collections.nCopies(Integer.MAX_VALUE, 1))) {
+        assertThatThrownBy(throwing(new Burdened(load))::open).isExactlyInstanceOf(Refused.class)
+            .hasFieldOrPropertyWithValue("code", 413);
+      }
+      assertThat(log.messages()).singleElement().asString().contains("Burdened", "lacks load").doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void anAnswerWithoutFieldsOrWithAnUnknownClassStillGivesTheDeclaredClass() {
+    try (LogLines log = new LogLines(LOGGER)) {
+      for (String type : List.of(Refused.class.getName(), "shop.Absent")) {
+        assertThatThrownBy(throwing(new Failed(type, "no", List.of(), "", null, List.of(Refused.class.getName())))::open)
+            .isExactlyInstanceOf(Refused.class).hasMessage("no");
+      }
+      assertThat(log.messages()).satisfiesExactly(line -> assertThat(line).contains("lacks code"),
+          line -> assertThat(line).contains("lacks its class"));
+    }
+  }
+
+  @Test
+  void aClassThatTheMethodDoesNotAllowIsNotInitialized() {
+    assertThatThrownBy(throwing(new Failed(Stranger.class.getName(), "no", List.of(), "", null,
+        List.of(Refused.class.getName())))::open).isExactlyInstanceOf(Refused.class);
+    assertThat(STRANGER_HAS_RUN).isFalse();
+  }
+
+  @Test
+  void aWorkerSendsTheFields() {
+    await(host().create("pool", "workers", DictValue.of()));
+    await(Workers.attach(objects).offer("gateway", FailingGateway.class));
+    await(objects.host().create("gateway", Optional.of("gateway"), DictValue.of()));
+    Gateway gateway = objects.blocking().existing(Gateway.class, "gateway");
+    assertThat(catchThrowableOfType(Moved.class, gateway::open).newPlace.site()).isEqualTo("b");
+  }
+
+  @Test
+  void aContinuationGetsTheFieldsAndTheSuperclasses() {
+    Failed failed = (Failed) JavaValues.toJava(JavaValues.toValue(ActorReply.of(Failures.of(new Burdened(1)))),
+        HoldfastException.class);
+    assertThat(failed.is(Refused.class)).isTrue();
+    assertThat(failed.attributes()).isEqualTo(DictValue.of("load", 1, "code", 413));
+  }
+}
