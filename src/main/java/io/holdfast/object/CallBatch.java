@@ -286,7 +286,7 @@ final class CallBatch {
   static HoldfastException prefixed(String place, HoldfastException failure) {
     return failure instanceof Failed failed
         ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack(), null,
-            failed.superclasses())
+            failed.superclasses(), failed.attributes())
         : failure.reworded(place + failure.getMessage());
   }
 }
