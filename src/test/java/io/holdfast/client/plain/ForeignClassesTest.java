@@ -17,6 +17,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.Value;
@@ -32,6 +33,7 @@ import io.vertx.core.json.JsonObject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.text.MessageFormat;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,6 +67,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicMarkableReference;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,8 +80,13 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.util.ClassUtils;
 
-/** Makes the same random calls on a local and on a shared instance of classes that were not written for Holdfast. */
+/**
+ * Makes the same random calls on a local and on a shared instance of classes that were not written for Holdfast, bare
+ * and behind Spring's proxies. Every call crosses a socket, so no argument or result keeps its identity.
+ */
 class ForeignClassesTest extends WithHost {
   private static final int ROUNDS = 3;
   private static final List<String> WORDS = List.of("", "a", "b", "key", "7", "größe");
@@ -103,7 +113,7 @@ class ForeignClassesTest extends WithHost {
     return WORDS.get(random.nextInt(WORDS.size()));
   }
 
-  static Stream<Named<Supplier<Object>>> classes() {
+  static Stream<Object[]> classes() {
     return Stream.<Supplier<Object>>of(ArrayList::new, LinkedList::new, ArrayDeque::new, PriorityQueue::new, Stack::new,
         LinkedHashMap::new, TreeMap::new, TreeSet::new, BitSet::new, Properties::new, StringBuilder::new,
         () -> new StringJoiner(","), () -> new StringTokenizer("one two three four five six"), () -> new Random(7),
@@ -113,19 +123,35 @@ class ForeignClassesTest extends WithHost {
         JsonObject::new, JsonArray::new, MultiMap::caseInsensitiveMultiMap, DeliveryOptions::new,
         DefaultHttpHeaders::new, IntObjectHashMap::new, () -> new DefaultCookie("id", "1"),
         ArrayListMultimap::create, TreeMultiset::create, HashBiMap::create, HashBasedTable::create,
-        () -> EvictingQueue.create(3), AtomicDouble::new, StatsAccumulator::new)
-        .map(maker -> Named.of(maker.get().getClass().getName(), maker));
+        () -> EvictingQueue.create(3), AtomicDouble::new, StatsAccumulator::new, AtomicReference::new,
+        () -> new AtomicReferenceArray<>(new String[] {"a", "b", "a", "b", "a", "b"}),
+        () -> new AtomicMarkableReference<>("a", false), () -> new MessageFormat("k{0}!"))
+        .flatMap(maker -> Stream.of(Proxying.values()).filter(way -> canWrap(way, maker.get()))
+            .map(way -> new Object[] {Named.of(maker.get().getClass().getName(), maker), way}));
+  }
+
+  /** Each class gets one kind of proxy: a subclass costs more, so it is for those with hardly any interface. */
+  private static boolean canWrap(Proxying way, Object bean) {
+    boolean hasInterface = !(bean instanceof IntObjectHashMap) // as a raw Map, it would get words as keys
+        && Stream.of(ClassUtils.getAllInterfaces(bean)).anyMatch(each -> each.getMethods().length > 3);
+    return switch (way) {
+      case BARE -> true;
+      case INTERFACES -> hasInterface;
+      case SUBCLASS -> !hasInterface && !Modifier.isFinal(bean.getClass().getModifiers());
+    };
   }
 
   @ParameterizedTest
   @MethodSource("classes")
-  void aSharedInstanceAnswersAsALocalOneDoes(Supplier<Object> maker) throws Exception {
-    Object local = maker.get();
+  void aSharedInstanceAnswersAsALocalOneDoes(Supplier<Object> maker, Proxying way) throws Exception {
+    Object bean = maker.get();
+    Object local = way.around(bean);
     // Releases shared these two without the methods of their hidden superclasses, which is nearly all of them.
     String name = local instanceof ArrayListMultimap || local instanceof HashBasedTable ? share(maker.get(), "*")
-        : share(maker.get());
-    Random random = Seeds.random(local.getClass().getName().hashCode());
-    List<Method> methods = methodsOf(local);
+        : share(way.around(maker.get()));
+    Random random = Seeds.random(bean.getClass().getName().hashCode());
+    List<Method> methods = methodsOf(bean, way == Proxying.INTERFACES ? AopProxyUtils.proxiedUserInterfaces(local)
+        : new Class<?>[] {Modifier.isPublic(bean.getClass().getModifiers()) ? bean.getClass() : List.class});
     assertThat(methods).hasSizeGreaterThan(2);
     for (int round = 0; round < ROUNDS; round++) {
       Collections.shuffle(methods, random);
@@ -141,16 +167,17 @@ class ForeignClassesTest extends WithHost {
   }
 
   /** What a program can call, chosen without asking Holdfast. */
-  private static List<Method> methodsOf(Object local) {
-    Class<?> type = Modifier.isPublic(local.getClass().getModifiers()) ? local.getClass() : List.class;
+  private static List<Method> methodsOf(Object local, Class<?>[] types) {
+    List<Method> all = Stream.of(types).flatMap(each -> Stream.of(each.getMethods())).toList();
     Map<String, Method> distinct = new TreeMap<>();
-    Stream.of(type.getMethods()).sorted(Comparator.comparing(Method::isBridge).thenComparing(Method::toString))
+    all.stream().sorted(Comparator.comparing(Method::isBridge).thenComparing(Method::toString))
         .filter(each -> !Modifier.isStatic(each.getModifiers()) && !PlainClass.isOfObject(each))
         .filter(each -> ARGUMENTS.keySet().containsAll(List.of(each.getParameterTypes())))
-        .filter(each -> !each.isBridge() || Stream.of(type.getMethods())
+        .filter(each -> !each.isBridge() || all.stream()
             .noneMatch(other -> !other.isBridge() && other.getName().equals(each.getName())))
         .forEach(each -> distinct.putIfAbsent(Signatures.of(each), each));
-    return distinct.values().stream().filter(each -> returnsData(each, type) && !isUnfitForChance(each, local))
+    return distinct.values().stream()
+        .filter(each -> returnsData(each, local.getClass()) && !isUnfitForChance(each, local))
         .collect(Collectors.toList());
   }
 
@@ -167,6 +194,8 @@ class ForeignClassesTest extends WithHost {
         || local instanceof Random && BaseStream.class.isAssignableFrom(method.getReturnType())
             && method.getParameterCount() % 2 == 0
         || local instanceof IntObjectHashMap && (method.isDefault() || method.getName().equals("putAll"))
+        || local instanceof MessageFormat && method.getName().startsWith("getFormats")
+        || method.getName().startsWith("weakCompare") // may fail without a reason
         || local instanceof HttpHeaders && method.getName().equals("copy")
         || method.toGenericString().matches(".*\\(java.lang.Iterable<.*(Number|Entry).*");
   }
@@ -176,7 +205,9 @@ class ForeignClassesTest extends WithHost {
       Value result = await(answer);
       return result instanceof RefValue itself && itself.name().equals(name) ? "itself" : plain(result);
     } catch (Failed failed) {
-      return failed.type() + (isOfJvm(failed.type()) ? "" : ": " + failed.getMessage());
+      return failed.type() + (isOfJvm(failed.type()) ? "" : ": " + failed.getMessage())
+          + (failed.attributes() instanceof DictValue fields ? new TreeMap<>((Map<?, ?>) JavaValues.toJava(fields))
+              : Map.of());
     }
   }
 
@@ -196,8 +227,20 @@ class ForeignClassesTest extends WithHost {
     } catch (InvocationTargetException e) {
       String type = e.getCause().getClass().getName();
       String message = e.getCause().getMessage();
-      return type + (isOfJvm(type) ? "" : ": " + (message == null || message.isBlank() ? type : message));
+      return type + (isOfJvm(type) ? "" : ": " + (message == null || message.isBlank() ? type : message))
+          + fieldsOf(e.getCause());
     }
+  }
+
+  /** What a program can ask the exception, beyond what every exception has. */
+  private static Map<String, Object> fieldsOf(Throwable thrown) throws Exception {
+    Map<String, Object> fields = new TreeMap<>();
+    for (Method each : thrown.getClass().getMethods()) {
+      if (each.getName().matches("get(?!Message).+") && !each.getDeclaringClass().isAssignableFrom(Throwable.class)) {
+        fields.put(Names.snakeCase(each.getName().substring(3)), each.invoke(thrown));
+      }
+    }
+    return fields;
   }
 
   /** Netty's entries are linked to each other, and its iterators reuse them. */
