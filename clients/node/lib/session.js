@@ -204,8 +204,8 @@ class Session {
     if (!this.#options.trace) return undefined;
     const headers = {};
     this.#options.trace(headers);
-    const { traceparent, tracestate } = headers;
-    return traceparent && `,${JSON.stringify({ traceparent, tracestate }).slice(1, -1)}`;
+    const { traceparent, tracestate, baggage } = headers;
+    return traceparent && `,${JSON.stringify({ traceparent, tracestate, baggage }).slice(1, -1)}`;
   }
 
   /** Cancels a call: it rejects with Cancelled, or has run already and keeps its answer. */

@@ -84,8 +84,7 @@ final class Calls {
     boolean isShown = isStrict || (api.schema() != null || object.isEmpty()) && ObjectPaths.isPlain(request);
     CallData data = new CallData(CallTarget.of(object), operation, arguments,
         isShown ? ShownResults.wantedBy(caller) : caller,
-        host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(
-            allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)),
+        host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(header -> allLines(request, header)),
         IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     call.undeclared = new Encoder.Undeclared(showsUndeclared,

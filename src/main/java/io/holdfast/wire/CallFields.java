@@ -33,7 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <pre>{"op": "put", "args": {"item": 1, "wait": 0}, "timeout": 5000,
  *  "session": "…", "holder": "…", "call": 7, "floor": 5, "open": [3], "incarnation": 3,
  *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…", "idempotency_key": "…",
- *  "overload": "int,Object", "type_arguments": "…"}</pre>
+ *  "overload": "int,Object", "type_arguments": "…", "baggage": "…"}</pre>
  *
  * <p>Only {@code op} is required; null means left out, and unknown fields are ignored. {@code args} is an object by
  * name or an array by position; {@code timeout} is in milliseconds. To add a field, add it to {@link #SETTERS} and to
@@ -62,7 +62,8 @@ public final class CallFields {
       Map.entry("guard", (call, value) -> call.guard = guard(value)),
       Map.entry(IdempotencyKey.FIELD, (call, value) -> call.idempotencyKey = idempotencyKey(value)),
       Map.entry(TraceContext.PARENT, (call, value) -> call.traceParent = header(value)),
-      Map.entry(TraceContext.STATE, (call, value) -> call.traceState = header(value)));
+      Map.entry(TraceContext.STATE, (call, value) -> call.traceState = header(value)),
+      Map.entry(TraceContext.BAGGAGE, (call, value) -> call.baggage = header(value)));
 
   private static final byte[] OPERATION = Json.ascii("{\"op\":");
   private static final byte[] ARGUMENTS = Json.ascii(",\"args\":");
@@ -103,6 +104,8 @@ public final class CallFields {
   /** Null when there is none. */
   public String traceState;
   /** Null when there is none. */
+  public String baggage;
+  /** Null when there is none. */
   public IdempotencyKey idempotencyKey;
 
   public CallFields() {
@@ -126,6 +129,7 @@ public final class CallFields {
     origin = null;
     traceParent = null;
     traceState = null;
+    baggage = null;
     idempotencyKey = null;
   }
 
@@ -150,7 +154,7 @@ public final class CallFields {
     Arguments given = arguments.forOverload(overload).withTypeArguments(
         typeArguments == null || typeArguments.length() > TypeArguments.LONGEST ? null : typeArguments);
     return new CallData(new CallTarget(object, incarnation), operation, given, caller,
-        deadlineMs, guard, origin, TraceContext.of(traceParent, traceState), idempotencyKey);
+        deadlineMs, guard, origin, TraceContext.of(traceParent, traceState, baggage), idempotencyKey);
   }
 
   // ---------------------------------------------------------------- reading

@@ -4,8 +4,10 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.tracing.SpanKind;
 import io.vertx.core.spi.tracing.TagExtractor;
 import io.vertx.core.spi.tracing.VertxTracer;
@@ -84,7 +86,7 @@ public final class CallSpan {
 
   /** The trace for children of this span; that of its call if the tracer tells no ids. */
   public TraceContext forChildren(TraceContext ofCall) {
-    TraceContext own = TraceContext.of(OpenTelemetrySpans.asParent(span), ofCall.state());
+    TraceContext own = TraceContext.of(OpenTelemetrySpans.asParent(span), ofCall.state(), ofCall.baggage());
     return own == null ? ofCall : own;
   }
 
@@ -109,18 +111,38 @@ public final class CallSpan {
   }
 
   /**
-   * Makes the client's span of a call, if the calling code runs in a trace.
+   * Makes the client's span of a call, if the calling code runs in a trace. Without a tracer, the call carries the
+   * caller's own span.
    *
    * @param type that declares the operation; null if the caller has only given its name
    * @param answer ends the span
    * @return what the call carries; null for nothing
    */
-  public static TraceContext ofClient(String type, String operation, Future<?> answer) {
-    ContextInternal context = ContextInternal.current();
-    if (context == null) {
+  public static TraceContext ofClient(Vertx vertx, String type, String operation, Future<?> answer) {
+    OpenTelemetryContext library = OpenTelemetryContext.PRESENT;
+    Object current = library == null ? null : library.current();
+    boolean hasTracer = ((VertxInternal) vertx).tracer() != null;
+    ContextInternal context = hasTracer ? ContextInternal.current() : null;
+    if (current == null && context == null) {
       return null;
     }
     Map<String, String> headers = new HashMap<>();
+    Object span = null;
+    if (context != null) {
+      span = beginAtClient(context, type, operation, headers, answer);
+    } else if (hasTracer) {
+      ContextInternal borrowed = ((ContextInternal) vertx.getOrCreateContext()).duplicate();
+      span = library.within(current, borrowed, () -> beginAtClient(borrowed, type, operation, headers, answer));
+    }
+    if (span == null && current != null) {
+      library.inject(current, headers);
+    }
+    return TraceContext.of(headers::get);
+  }
+
+  /** Returns the span, and adds its headers; null if the tracer has made none. */
+  private static Object beginAtClient(ContextInternal context, String type, String operation,
+      Map<String, String> headers, Future<?> answer) {
     String method = type == null ? null : method(type, operation);
     Object span = context.tracer() == null ? null : tracer(context).sendRequest(context, SpanKind.RPC,
         TracingPolicy.PROPAGATE, tagsOf(method, operation), method == null ? SYSTEM : method, headers::put, TAGS);
@@ -130,7 +152,7 @@ public final class CallSpan {
         tracer(context).receiveResponse(context, tags, span, report(done.cause(), span, tags), TAGS);
       });
     }
-    return TraceContext.of(headers.get(TraceContext.PARENT), headers.get(TraceContext.STATE));
+    return span;
   }
 
   /** Marks the span of a failure, and adds its tag. @return the failure without message and stack; null for none */

@@ -146,8 +146,7 @@ final class ActorTask {
   CallData question(ObjectCall call, String session, long nowMs) {
     return new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()),
         new Caller(session, "", Call.NOT_REPEATED, 0), nowMs + LONGEST_ASK_MS, null, origin,
-        turn.trace().map(its -> TraceContext.of(its.get(TraceContext.PARENT), its.get(TraceContext.STATE)))
-            .orElse(null));
+        turn.trace().map(its -> TraceContext.of(its::get)).orElse(null));
   }
 
   /** The turn names the actor, not the worker. So that reads only actors of the types that it may offer. */

@@ -1,5 +1,7 @@
 package io.holdfast.types.queue;
 
+import io.holdfast.model.call.TraceContext;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -14,7 +16,9 @@ final class ItemTraces {
   void arrived(long arrival, Map<String, String> headers) {
     if (!headers.isEmpty()) {
       traces = traces == null ? new TreeMap<>() : traces;
-      traces.put(arrival, headers);
+      Map<String, String> kept = new HashMap<>(headers);
+      kept.remove(TraceContext.BAGGAGE); // it could take 80 MB in each queue, outside every quota
+      traces.put(arrival, Map.copyOf(kept));
       if (traces.size() > MOST) {
         traces.pollFirstEntry();
       }
