@@ -6,7 +6,7 @@ import sys
 from typing import Any, Dict, Optional, Tuple
 
 from ..actor_names import actor_at
-from ..traces import API
+from ..traces import API, propagator
 
 _running: "contextvars.ContextVar[Optional[Tuple[Any, str, str]]]" = contextvars.ContextVar("holdfast", default=None)
 
@@ -40,8 +40,7 @@ class Entered:
     def __enter__(self) -> None:
         if self._headers and API in sys.modules:
             self._tracing = importlib.import_module("opentelemetry.context")
-            propagator = importlib.import_module(API + ".propagation.tracecontext").TraceContextTextMapPropagator()
-            self._trace = self._tracing.attach(propagator.extract(self._headers))
+            self._trace = self._tracing.attach(propagator().extract(self._headers))
         self._token = _running.set(self._call)
 
     def __exit__(self, *error: Any) -> None:

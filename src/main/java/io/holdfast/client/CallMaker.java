@@ -170,7 +170,7 @@ final class CallMaker {
 
   /** Null unless the calling code runs in a trace. @param type null if it is not known */
   TraceContext trace(String type, String operation, Promise<?> answer) {
-    return ((VertxInternal) vertx).tracer() == null ? null : CallSpan.ofClient(type, operation, answer.future());
+    return CallSpan.ofClient(vertx, type, operation, answer.future());
   }
 
   private void sendTo(Future<RefValue> found, CallRequest request) {

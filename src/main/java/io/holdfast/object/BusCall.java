@@ -82,6 +82,7 @@ public final class BusCall extends Call {
     CallFields fields = new CallFields();
     fields.traceParent = headers.get(TraceContext.PARENT); // where the tracer of Vert.x puts them
     fields.traceState = headers.get(TraceContext.STATE);
+    fields.baggage = headers.get(TraceContext.BAGGAGE);
     try (JsonParser in = ValueJson.FACTORY.createParser(body.encode())) {
       in.nextToken();
       for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
