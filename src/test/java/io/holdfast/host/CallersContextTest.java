@@ -81,8 +81,8 @@ class CallersContextTest {
   private void checkThread(Vertx client, SpanKind ofChild) {
     SharedObjects objects = await(SharedObjects.connect(client, bridge, KEY));
     assertThat(await(request.wrapSupplier(() -> objects.call("desk", "tenant")).get())).isEqualTo(Value.of("acme"));
-    until("a child of the span", () -> exporter.getFinishedSpanItems().stream()
-        .anyMatch(each -> each.getKind() == ofChild && each.getParentSpanId().equals(span.getSpanContext().getSpanId())));
+    until("a child of the span", () -> exporter.getFinishedSpanItems().stream().anyMatch(each ->
+        each.getKind() == ofChild && each.getParentSpanId().equals(span.getSpanContext().getSpanId())));
     assertThat(await(objects.call("desk", "tenant"))).isEqualTo(Value.none());
   }
 

@@ -43,7 +43,6 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
-import io.holdfast.model.call.PlainAttributes;
 import io.holdfast.model.call.RequestResults;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
@@ -57,6 +56,7 @@ import io.holdfast.types.pool.ActorEffects.NewReminder;
 import io.holdfast.types.pool.ActorEffects.NewTask;
 import io.holdfast.types.pool.ActorEffects.NextCall;
 import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorReply;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
@@ -359,7 +359,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         .findFirst().map(code -> HoldfastException.of(code, raised.getMessage()))
         .orElseGet(() -> new Failed(verdict.type().orElse(raised.type()), raised.getMessage(), raised.arguments(),
             raised.remoteStack(), raised.instance(), List.of(),
-            verdict.attributes().flatMap(PlainAttributes::of).orElse(null)));
+            verdict.attributes().flatMap(ActorReply::plainOf).orElse(null)));
   }
 
   private void raised(Failed error, ActorVerdict verdict) {

@@ -13,6 +13,7 @@ import io.holdfast.model.plain.BlockingCode;
 import io.holdfast.model.plain.LazyAnswer;
 import io.holdfast.model.plain.LazyResult;
 import io.holdfast.model.reference.RmiErrors;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,7 +34,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 
 /**
@@ -97,7 +97,7 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     CompletableFuture<Object> stage = new CompletableFuture<>();
     answer.onComplete(stage::complete, failure -> {
       if (failure instanceof Failed failed) {
-        Executor thread = exceptions.mayLoadClass(failed, method) ? ForkJoinPool.commonPool() : Runnable::run;
+        Executor thread = exceptions.mayLoadClass(failed, method) ? OwnThreads.HOST.executor() : Runnable::run;
         CompletableFuture.supplyAsync(() -> exceptions.of(failed, method), thread).exceptionally(noCopy -> failed)
             .thenAccept(stage::completeExceptionally);
       } else {

@@ -40,13 +40,13 @@ final class OwnExceptions {
   private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-  /** Without {@code throwsAll}, an exception that the method does not name stays a {@link Failed}, as callers expect. */
+  /** Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which released programs catch. */
   OwnExceptions(Class<?> view, boolean throwsAll) {
     loader = RemoteTypes.isOfJdk(view) ? Thread.currentThread().getContextClassLoader() : view.getClassLoader();
     this.throwsAll = throwsAll;
   }
 
-  /** Returns an exception of the nearest possible class, with the failure as its cause; otherwise the failure itself. */
+  /** Returns an exception of the nearest possible class, caused by the failure; otherwise the failure itself. */
   Throwable of(Failed failure, Method method) {
     List<String> names = namesOf(failure);
     List<Class<?>> allowed = allowedBy(method, failure);

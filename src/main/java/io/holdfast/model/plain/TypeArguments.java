@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Applies the type arguments that a deployment or a typed proxy gives, and has the text in which a proxy sends them. */
+/** Applies the type arguments of a deployment or a typed proxy, and converts those of a proxy to text and back. */
 @ApiStatus.Internal
 public final class TypeArguments {
   /** The field of a call. Its text is like {@code java.util.Map;K=java.lang.Integer;V=java.lang.String}. */

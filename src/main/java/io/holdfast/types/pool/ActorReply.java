@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What another object has answered an actor in a worker. An error is data here, so that the worker can tell it from a
@@ -56,5 +57,11 @@ public record ActorReply(Value result, String code, String type, String message,
     Stream.of(PlainAttributes.of(new DictValue(all)), ErrorConversion.attributesOf(error)).flatMap(Optional::stream)
         .forEach(some -> kept.putAll(some.entries()));
     return kept.isEmpty() ? Optional.empty() : Optional.of(new DictValue(kept));
+  }
+
+  /** Those of the attributes that are plain data, and for which there is room. Empty if none is left. */
+  @ApiStatus.Internal
+  public static Optional<DictValue> plainOf(DictValue attributes) {
+    return PlainAttributes.of(attributes);
   }
 }

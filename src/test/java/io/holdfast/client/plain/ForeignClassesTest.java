@@ -33,6 +33,7 @@ import io.vertx.core.json.JsonObject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.text.MessageFormat;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -225,10 +226,12 @@ class ForeignClassesTest extends WithHost {
       return result == local ? "itself" : plain(JavaValues.toValue(
           result instanceof Collection<?> all ? all.stream().map(ForeignClassesTest::copyOf).toList() : result));
     } catch (InvocationTargetException e) {
-      String type = e.getCause().getClass().getName();
-      String message = e.getCause().getMessage();
+      // A proxy wraps the checked exceptions that Netty throws undeclared, and a host reports what is inside.
+      Throwable thrown = e.getCause() instanceof UndeclaredThrowableException wrap ? wrap.getCause() : e.getCause();
+      String type = thrown.getClass().getName();
+      String message = thrown.getMessage();
       return type + (isOfJvm(type) ? "" : ": " + (message == null || message.isBlank() ? type : message))
-          + fieldsOf(e.getCause());
+          + fieldsOf(thrown);
     }
   }
 

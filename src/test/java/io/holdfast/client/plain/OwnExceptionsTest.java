@@ -41,11 +41,11 @@ class OwnExceptionsTest extends WithHost {
   public static class Refused extends Exception {
     final int code;
 
-    public Refused(String message) {
+    Refused(String message) {
       this(500, message);
     }
 
-    public Refused(int code, String message) {
+    Refused(int code, String message) {
       super(message);
       this.code = code;
     }
@@ -170,8 +170,8 @@ class OwnExceptionsTest extends WithHost {
   void anAnswerWithoutFieldsOrWithAnUnknownClassStillGivesTheDeclaredClass() {
     try (LogLines log = new LogLines(LOGGER)) {
       for (String type : List.of(Refused.class.getName(), "shop.Absent")) {
-        assertThatThrownBy(throwing(new Failed(type, "no", List.of(), "", null, List.of(Refused.class.getName())))::open)
-            .isExactlyInstanceOf(Refused.class).hasMessage("no");
+        Failed answer = new Failed(type, "no", List.of(), "", null, List.of(Refused.class.getName()));
+        assertThatThrownBy(throwing(answer)::open).isExactlyInstanceOf(Refused.class).hasMessage("no");
       }
       assertThat(log.messages()).satisfiesExactly(line -> assertThat(line).contains("lacks code"),
           line -> assertThat(line).contains("lacks its class"));
