@@ -10,7 +10,10 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.plain.BlockingCode;
+import io.holdfast.model.plain.LazyAnswer;
+import io.holdfast.model.plain.LazyResult;
 import io.holdfast.model.reference.RmiErrors;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
@@ -37,8 +41,8 @@ import java.util.stream.Collectors;
  *
  * @param isRemote whether its methods throw the {@code RemoteException} that they declare
  */
-record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote)
-    implements BlockingClient.Wrapper {
+record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote,
+    OwnExceptions exceptions) implements BlockingClient.Wrapper {
   /** These only read a collection, but take a function or an array of the caller. So they run on a copy. */
   private static final Set<String> ON_COPY = Set.of("forEach", "spliterator", "toArray", "listIterator");
 
@@ -71,7 +75,11 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     Method method = operation.method();
     if (method.getReturnType() == Future.class || method.getReturnType() == CompletionStage.class
         || method.getReturnType() == CompletableFuture.class) {
-      return later(operations.call(proxy, operation, arguments, null), method);
+      CompletableFuture<?> stage = stageOf(operations.call(proxy, operation, arguments, null), method);
+      return method.getReturnType() == Future.class ? onCallersContext(stage) : stage;
+    } else if (LazyResult.of(method.getReturnType()) != null && !method.getReturnType().isInstance(proxy)) {
+      return LazyAnswer.of(method.getReturnType())
+          .calling(() -> onCallersContext(stageOf(operations.call(proxy, operation, arguments, null), method)));
     }
     Answer.requireBlockingThread();
     Answer<?> answer = BlockingCode.isInterruptible(method) ? interruptibly(proxy, operation, arguments)
@@ -79,18 +87,29 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     try {
       return answer.result();
     } catch (Failed failed) {
-      throw OwnExceptions.of(failed, method);
+      throw exceptions.of(failed, method);
     } catch (HoldfastException failure) {
       throw isRemote ? RmiErrors.of(failure, method) : failure;
     }
   }
 
-  private static Object later(Future<?> answer, Method method) {
-    CompletionStage<?> stage = answer.recover(failure -> Future.failedFuture(
-        failure instanceof Failed failed ? OwnExceptions.of(failed, method) : failure)).toCompletionStage();
+  private CompletableFuture<?> stageOf(Future<?> answer, Method method) {
+    CompletableFuture<Object> stage = new CompletableFuture<>();
+    answer.onComplete(stage::complete, failure -> {
+      if (failure instanceof Failed failed) {
+        Executor thread = exceptions.mayLoadClass(failed, method) ? OwnThreads.HOST.executor() : Runnable::run;
+        CompletableFuture.supplyAsync(() -> exceptions.of(failed, method), thread).exceptionally(noCopy -> failed)
+            .thenAccept(stage::completeExceptionally);
+      } else {
+        stage.completeExceptionally(failure);
+      }
+    });
+    return stage;
+  }
+
+  private static Future<?> onCallersContext(CompletionStage<?> stage) {
     Context caller = Vertx.currentContext();
-    return method.getReturnType() != Future.class ? stage.toCompletableFuture()
-        : caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
+    return caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
   }
 
   /** An interrupt ends the method's wait. If the method returns anyway, its result counts, so no item is lost. */
