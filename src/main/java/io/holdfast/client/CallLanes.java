@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class CallLanes<T extends CallLanes.LaneCall> {
   /** An object with fewer calls in flight may use the spare places. */
-  static final int FEW = 64;
+  private static final int FEW = 64;
 
   private final WaitingBytes memory;
   private final Map<String, ObjectLane> lanes = new HashMap<>();
@@ -156,7 +156,7 @@ final class CallLanes<T extends CallLanes.LaneCall> {
   }
 
   private void review(ObjectLane lane) {
-    if (!lane.waiting.isEmpty() && (lane.inFlight < FEW || first(lane.waiting).places == 0)) {
+    if (!lane.waiting.isEmpty() && (lane.inFlight < Math.min(FEW, spare) || first(lane.waiting).places == 0)) {
       overtaking.add(lane);
     } else if (!overtaking.isEmpty()) {
       overtaking.remove(lane);

@@ -235,7 +235,7 @@ public final class Host implements Shareable {
         new ReadService(actors, states, searches),
         new ClassService(actors),
         new HistoryService(actors, directory),
-        new RepairService(actors, directory),
+        new RepairService(actors, objects, directory),
         new PauseService(actors, overview),
         new Erasures(directory, partitions, ofCluster, clock, platform::newId),
         new MonitorService(options, objects, directory, overview,

@@ -300,6 +300,7 @@ public interface HostOperations {
   Future<Integer> discardMessages(String actor, @Default("\"\"") String id, @Default("false") boolean waiting);
 
   @Operation("Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. "
+      + "With the name of a plain object, ends its call, which may have had effects. "
       + "Returns the name of the operation; null if there is none.")
   Future<Optional<String>> abortOperation(String actor);
 

@@ -4,6 +4,8 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.instance.CallRules;
+import io.holdfast.object.instance.LoopBlocking;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.OwnThreads;
@@ -25,10 +27,10 @@ public final class RecipeDeployment {
   private RecipeDeployment() {
   }
 
-  static Future<Void> deploy(Recipe recipe, ContextInternal context) {
+  static Future<Void> deploy(Recipe recipe, CallRules rules, ContextInternal context) {
     VertxHost slot = VertxHost.of(context.owner());
     return OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
-        .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, type, context))).onSuccess(added -> {
+        .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context))).onSuccess(added -> {
           if (slot.lacksHost()) {
             context.setTimer(SAY_AFTER_MS, late -> {
               if (slot.lacksHost()) {
@@ -55,9 +57,9 @@ public final class RecipeDeployment {
         name -> ObjectType.ofRecipe(name, recipe));
     if (isOnEventLoop && type.model().operations().stream()
         .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream())).map(OperationModel::plain)
-        .anyMatch(method -> method != null && method.mayBlock())) {
-      log.warn("the methods of '{}' run on an event loop, but {} seems to block. If it does, deploy it with "
-          + "new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)", recipe.name(), recipe.type().getName());
+        .anyMatch(method -> method != null && (method.mayBlock()
+            || method.blocking().isUnexamined() && method.blocking().isSuspect(null)))) {
+      LoopBlocking.warnOfSuspicion(recipe.name(), recipe.type());
     }
     return type;
   }

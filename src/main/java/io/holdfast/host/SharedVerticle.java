@@ -1,10 +1,13 @@
 package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.StateForm;
 import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.instance.CallRules;
+import io.holdfast.object.instance.PlainObject;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.reference.InstanceReferences;
 import io.vertx.core.Context;
@@ -12,6 +15,8 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -46,24 +51,27 @@ public final class SharedVerticle implements Deployable {
   private final Recipe recipe;
   private final Set<Class<?>> remote; // null for a declared type
   private final JavaType typed; // null unless type arguments were given
+  private final CallRules rules;
 
   private interface OnOneNode {
-    Future<?> deploy(Host host, Context context, Set<Class<?>> remote, JavaType typed);
+    Future<?> deploy(Host host, Context context, SharedVerticle options);
   }
 
-  private SharedVerticle(String name, Set<Class<?>> remote, JavaType typed, OnOneNode deployment) {
-    this.typed = typed;
-    this.remote = remote;
+  private SharedVerticle(String name, Set<Class<?>> remote, JavaType typed, CallRules rules, OnOneNode deployment) {
     this.name = name;
+    this.remote = remote;
+    this.typed = typed;
+    this.rules = rules;
     this.deployment = deployment;
     recipe = null;
   }
 
-  private SharedVerticle(Recipe recipe) {
+  private SharedVerticle(CallRules rules, Recipe recipe) {
     name = recipe.name();
     remote = recipe.remote();
     typed = recipe.typed();
     deployment = null;
+    this.rules = rules;
     this.recipe = recipe;
   }
 
@@ -95,9 +103,9 @@ public final class SharedVerticle implements Deployable {
 
   private static SharedVerticle standing(String name, Class<?> type, Supplier<?> factory, boolean storesFields,
       String[] exposed) {
-    return new SharedVerticle(new Recipe(Objects.requireNonNull(name, "name"), Objects.requireNonNull(type, "type"),
-        Objects.requireNonNull(factory, "factory"), storesFields, with(Set.of(), exposed), Set.of(), Set.of(),
-        Set.of(), null));
+    return new SharedVerticle(CallRules.DEFAULT, new Recipe(Objects.requireNonNull(name, "name"),
+        Objects.requireNonNull(type, "type"), Objects.requireNonNull(factory, "factory"), storesFields,
+        with(Set.of(), exposed), Set.of(), Set.of(), Set.of(), null));
   }
 
   /**
@@ -109,7 +117,7 @@ public final class SharedVerticle implements Deployable {
   public SharedVerticle reading(String... methods) {
     Recipe own = recipe().orElseThrow(() -> new IllegalStateException("reading() is for durable objects and "
         + "singletons; mark the methods @Operation(reads = true) instead"));
-    return new SharedVerticle(new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
+    return new SharedVerticle(rules, new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
         with(own.reading(), methods), own.without(), remote, typed));
   }
 
@@ -122,7 +130,7 @@ public final class SharedVerticle implements Deployable {
   public SharedVerticle without(String... fields) {
     Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
         + "durable objects, because no others store their fields; leave it out"));
-    return new SharedVerticle(new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
+    return new SharedVerticle(rules, new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
         with(own.without(), fields), remote, typed));
   }
 
@@ -143,9 +151,7 @@ public final class SharedVerticle implements Deployable {
             + "own that is neither sealed, nor a collection, nor annotated for Jackson");
       }
     }
-    return recipe == null ? new SharedVerticle(name, with(remote, interfaces), typed, deployment)
-        : new SharedVerticle(new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(), recipe.exposed(),
-            recipe.reading(), recipe.without(), with(remote, interfaces), typed));
+    return changed(with(remote, interfaces), typed, rules);
   }
 
   /**
@@ -157,13 +163,50 @@ public final class SharedVerticle implements Deployable {
    * @throws IllegalStateException for an object of a declared type
    */
   public SharedVerticle typeArguments(Class<?> generic, Type... arguments) {
-    if (remote == null) {
-      throw new IllegalStateException("typeArguments() is for plain classes; leave it out");
+    requirePlain("typeArguments");
+    return changed(remote, TypeArguments.of(generic, arguments), rules);
+  }
+
+  /**
+   * Returns an object whose calls are aborted when their method has run for so long, as by {@code holdfast abort}. The
+   * caller gets {@code Unknown}. The host stops waiting for the method's Future, or interrupts its thread. A durable
+   * object continues with a new instance, from the stored state. Nothing can end a method that blocks an event loop.
+   *
+   * @throws IllegalArgumentException unless the limit is between a millisecond and a year
+   * @throws IllegalStateException for an object of a declared type
+   */
+  public SharedVerticle timeLimit(Duration limit) {
+    requirePlain("timeLimit");
+    if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(ChronoUnit.YEARS.getDuration()) > 0) {
+      throw new IllegalArgumentException("the time limit is " + limit + "; give one between a millisecond and a year");
     }
-    JavaType given = TypeArguments.of(generic, arguments);
-    return recipe == null ? new SharedVerticle(name, remote, given, deployment)
-        : new SharedVerticle(new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(), recipe.exposed(),
-            recipe.reading(), recipe.without(), remote, given));
+    return changed(remote, typed, new CallRules(limit.toMillis(), rules.isReentrant()));
+  }
+
+  /**
+   * Returns an object that runs other calls while the Future of a method is pending, as a service proxy of Vert.x does.
+   * Methods and their callbacks still run one at a time on the object's context, but fields may change between them.
+   *
+   * @throws IllegalStateException for a durable object, a singleton with a {@code StateForm}, or a declared type
+   */
+  public SharedVerticle reentrant() {
+    requirePlain("reentrant");
+    if (recipe != null && recipe.hasState()) {
+      throw new IllegalStateException(CallRules.NOT_WITH_STATE);
+    }
+    return changed(remote, typed, new CallRules(rules.timeLimitMs(), true));
+  }
+
+  private void requirePlain(String option) {
+    if (remote == null) {
+      throw new IllegalStateException(option + "() is for plain classes; leave it out");
+    }
+  }
+
+  private SharedVerticle changed(Set<Class<?>> newRemote, JavaType newTyped, CallRules newRules) {
+    return recipe == null ? new SharedVerticle(name, newRemote, newTyped, newRules, deployment)
+        : new SharedVerticle(newRules, new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(),
+            recipe.exposed(), recipe.reading(), recipe.without(), newRemote, newTyped));
   }
 
   private static <T> Set<T> with(Set<T> names, T[] more) {
@@ -176,7 +219,7 @@ public final class SharedVerticle implements Deployable {
    * @param factory makes a new object for each deployment
    */
   public static <T extends SharedObject<?>> SharedVerticle of(String name, Class<T> type, Supplier<T> factory) {
-    return new SharedVerticle(name, null, null, (host, context, none, untyped) ->
+    return new SharedVerticle(name, null, null, CallRules.DEFAULT, (host, context, options) ->
         host.deploy(name, type, () -> ObjectDeployment.make(context, factory)));
   }
 
@@ -187,8 +230,11 @@ public final class SharedVerticle implements Deployable {
    */
   public static SharedVerticle ofPlain(String name, Object instance, String... exposed) {
     String[] methods = exposed.clone();
-    return new SharedVerticle(name, Set.of(), null, (host, context, remote, typed) -> host.deployPlain(name, instance,
-        methods, remote, typed, () -> ObjectDeployment.make(context, () -> SharedObject.ofPlain(instance))));
+    return new SharedVerticle(name, Set.of(), null, CallRules.DEFAULT, (host, context, options) ->
+        options.rules.isReentrant() && instance instanceof StateForm
+            ? Future.failedFuture(new IllegalStateException(CallRules.NOT_WITH_STATE))
+            : host.deployPlain(name, instance, methods, options.remote, options.typed, () -> ObjectDeployment.make(
+                context, () -> ((PlainObject<?>) SharedObject.ofPlain(instance)).following(options.rules))));
   }
 
   /**
@@ -216,10 +262,10 @@ public final class SharedVerticle implements Deployable {
   @Override
   public Future<?> deploy(Context context) {
     if (recipe != null) {
-      return RecipeDeployment.deploy(recipe, (ContextInternal) context);
+      return RecipeDeployment.deploy(recipe, rules, (ContextInternal) context);
     }
     return Host.start(context.owner(), new HostOptions()).compose(host ->
-        deployment.deploy(host, context, remote, typed).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
+        deployment.deploy(host, context, this).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
   }
 
   @Override

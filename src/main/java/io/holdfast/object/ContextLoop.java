@@ -2,12 +2,21 @@ package io.holdfast.object;
 
 import io.holdfast.journal.ReplyContext;
 import io.micrometer.core.instrument.Timer;
+import io.netty.channel.EventLoop;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 
 /** An event loop of Vert.x. */
 record ContextLoop(ContextInternal context, Time time, Resumptions resumptions) implements Loop, ContextReplies {
   ContextLoop(ContextInternal context, Time time) {
     this(context, time, new Resumptions(task -> HandoffBatch.to(context.nettyEventLoop(), task), time::nowMs));
+  }
+
+  /** With a new context. */
+  static Loop on(VertxInternal vertx, EventLoop loop, Time time) {
+    return new ContextLoop(vertx.contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop(loop)
+        .build(), time);
   }
 
   @Override

@@ -87,7 +87,7 @@ final class LiveObject {
     }
     return new UsedObject(name, type.name(), nowMs, object.holdings().limit(most).toList(),
         (int) object.holdings().count(), parked.inOrder(), use, use == null ? 0 : nowMs - stillSinceMs,
-        object.threads() == null ? Optional.empty() : object.threads().stuck());
+        object instanceof UserObject<?> user ? user.finding() : Optional.empty());
   }
 
   /** Changes the state as a fact says that every object can have. */

@@ -2,7 +2,6 @@ package io.holdfast.object;
 
 import io.holdfast.journal.ReplyContext;
 import io.netty.channel.EventLoop;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
@@ -40,8 +39,7 @@ public interface Loop extends Clock {
   static List<Loop> allOf(Vertx vertx, Time time) {
     VertxInternal internal = (VertxInternal) vertx;
     List<Loop> loops = new ArrayList<>();
-    internal.nettyEventLoopGroup().forEach(loop -> loops.add(new ContextLoop(internal.contextBuilder()
-        .withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop((EventLoop) loop).build(), time)));
+    internal.nettyEventLoopGroup().forEach(loop -> loops.add(ContextLoop.on(internal, (EventLoop) loop, time)));
     return loops;
   }
 }

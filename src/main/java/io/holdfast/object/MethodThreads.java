@@ -124,7 +124,7 @@ public final class MethodThreads {
   }
 
   /** The finding, if calls are queued behind a method that waits and keeps its turn. */
-  Optional<Stuck> stuck() {
+  public Optional<Stuck> stuck() {
     MethodRun run = running.get(turns.pending());
     long sinceMs = run == null ? 0 : host.clock().nowMs() - run.beganMs;
     if (sinceMs < STUCK_MS || !run.hasWaited() || turns.calls().findAny().isEmpty()) {
@@ -136,7 +136,7 @@ public final class MethodThreads {
         + "give \"*\" as the method to expose.", sinceMs, (int) turns.calls().count()));
   }
 
-  void finish(Call call) {
+  public void finish(Call call) {
     running.remove(call);
   }
 
@@ -147,7 +147,7 @@ public final class MethodThreads {
   }
 
   /** The object has ended. */
-  void end() {
+  public void end() {
     running.values().forEach(run -> run.interrupt(null));
     running.clear();
   }

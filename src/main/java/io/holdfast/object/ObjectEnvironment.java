@@ -74,6 +74,11 @@ public interface ObjectEnvironment {
     // nobody asks
   }
 
+  /** Watches the methods of the plain objects on this event loop; null in a test kit. On the object's context. */
+  default StallWatch<RunningCall> methodWatch() {
+    return null;
+  }
+
   /** The object has dropped something or failed to do it, which the operator has to know. On the object's context. */
   default void lost(Loss loss) {
     // nobody asks

@@ -31,6 +31,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -364,6 +365,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private void await(Call call, OperationModel operation, Future<?> future) {
     long graceMs = isOfPlainClass() && object.threads() == null ? Math.min(turns.waitedMs() / 2, LATE_START_MS) : 0;
     turns.hold(call);
+    if (object instanceof UserObject<?> user) {
+      user.awaits(call);
+    }
     Clock.Timer deadline = call.deadlineMs() == Call.NO_DEADLINE || object.keepsDeadlines() ? null
         : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()) + graceMs, () -> {
           if (object.threads() != null) {
@@ -387,8 +391,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   private void ran(Call call, OperationModel operation, Future<?> outcome) {
-    if (object.threads() != null) {
-      object.threads().finish(call);
+    if (object instanceof UserObject<?> user) {
+      user.hasAwaited(call);
     }
     if (turns.overlapping() != null) {
       turns.overlapping().remove(call);
@@ -681,8 +685,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
       failRunning(pending);
       turns.release();
     }
-    if (object.threads() != null) {
-      object.threads().end();
+    if (object instanceof UserObject<?> user) {
+      user.stopsAwaiting();
     }
     for (Call each : turns.overlapping() == null ? List.<Call>of() : List.copyOf(turns.overlapping().all())) {
       turns.overlapping().remove(each);
@@ -725,6 +729,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Counts as a call where idle objects are dropped. */
   void touch() {
     lastCallMs = host.clock().nowMs();
+  }
+
+  Optional<String> abort() {
+    return object instanceof PlainObject<?> plain && !hasEnded() ? plain.abort() : Optional.empty();
   }
 
   void dropIdleChildren(long sinceMs) {

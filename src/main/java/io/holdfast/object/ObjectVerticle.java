@@ -75,6 +75,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   private volatile List<QuotaAccount> accounts = List.of();
   private List<QuotaAccount> counted = accounts; // on the context only
   private volatile boolean hasBegun;
+  private StallWatch<RunningCall> stalls; // on the context only
   private int turns; // on the context only
   private ObjectClient client; // guarded by this; null for nearly all objects
 
@@ -286,6 +287,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
     });
   }
 
+  /** Ends the call that a plain object has run for a second or more, and gives its operation. On any thread. */
+  public Future<Optional<String>> abort() {
+    return ask(() -> Future.succeededFuture(runtime.abort()));
+  }
+
   /** Somebody has ended the session of a client by hand: releases also what outlives it. Callable from any thread. */
   public void release(String client) {
     run(() -> runtime.release(client));
@@ -458,6 +464,12 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
     } else {
       shared.inUse().remove(context.nettyEventLoop(), object);
     }
+  }
+
+  @Override
+  public StallWatch<RunningCall> methodWatch() {
+    stalls = stalls != null ? stalls : shared.inUse().stallsOn(context, shared.time());
+    return stalls;
   }
 
   @Override

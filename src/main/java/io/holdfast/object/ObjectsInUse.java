@@ -1,14 +1,19 @@
 package io.holdfast.object;
 
+import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Losses;
+import io.holdfast.overview.Overview;
+import io.holdfast.overview.Overview.Stuck;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +54,7 @@ public final class ObjectsInUse {
   }
 
   private final Map<EventLoop, OfLoop> loops = new ConcurrentHashMap<>();
+  private final Map<EventLoop, StallWatch<RunningCall>> watches = new ConcurrentHashMap<>();
   private final Losses losses = new Losses();
   private final LongSupplier nowMs;
 
@@ -59,6 +65,18 @@ public final class ObjectsInUse {
   /** What objects have dropped or failed to do, whether they are still in use or not. */
   public Losses losses() {
     return losses;
+  }
+
+  /** Its timer has a context of its own, because that of an object ends with the object. */
+  StallWatch<RunningCall> stallsOn(ContextInternal object, Time time) {
+    return watches.computeIfAbsent(object.nettyEventLoop(), loop -> new StallWatch<>(ContextLoop.on(object.owner(),
+        loop, time), LoggerFactory.getLogger(StallWatch.class), "objects"));
+  }
+
+  /** The methods of plain objects that hang, also on an event loop that is blocked. */
+  public Stream<Stuck> stalls(Overview.Thresholds thresholds) {
+    return watches.values().stream().flatMap(watch -> watch.stalls().stream())
+        .filter(stall -> stall.isStuck(thresholds)).map(ActorUse.Stall::asFinding);
   }
 
   /** On the event loop. */

@@ -6,11 +6,13 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -138,6 +140,23 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return null;
   }
 
+  /** The Future that the call's operation has returned is awaited from now on. */
+  protected void awaits(Call call) {
+  }
+
+  /** That Future has completed, and the call is about to be answered. */
+  protected void hasAwaited(Call call) {
+  }
+
+  /** The object has ended or is broken, so no Future is awaited any more. */
+  protected void stopsAwaiting() {
+  }
+
+  /** What the operator should know of it, while it {@linkplain #isInUse is in use}. */
+  protected Optional<Stuck> finding() {
+    return Optional.empty();
+  }
+
   /** The operation that is awaited, for people; null if there is none. */
   protected String awaitedLabel() {
     return null;
@@ -179,6 +198,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   protected final String objectName() {
     return turn().live().name;
+  }
+
+  /** The name of an anonymous object is a capability, so a log gets only its type. */
+  protected final String loggedName() {
+    return Names.isAnonymous(objectName()) ? "~" + ownReference().type() : objectName();
   }
 
   /** Why no call can run any more; null while they can. */

@@ -44,6 +44,16 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
   public record Stall(String actor, long sinceMs, String text, int waits) {
     /** From then on it counts as stuck, and is logged. */
     public static final long STUCK_MS = 30_000;
+
+    @ApiStatus.Internal
+    public boolean isStuck(Overview.Thresholds thresholds) {
+      return sinceMs >= Math.min(thresholds.silentMs(), STUCK_MS);
+    }
+
+    @ApiStatus.Internal
+    public Overview.Stuck asFinding() {
+      return new Overview.Stuck(Overview.Reason.SILENT_HOLDER, List.of(actor), List.of(), text, sinceMs, waits);
+    }
   }
 
   /** Hosts of version 0.3 keep no failed messages, and tell no stalls and no tasks. */

@@ -21,6 +21,8 @@ public enum Finding {
   PERHAPS_DEADLOCK(Age.FOR, "", "", Reason.PERHAPS_DEADLOCK),
   ACTOR_HANGS(Age.FOR, "", "Its operation ", Reason.SILENT_HOLDER),
   METHOD_WAITS(Age.FOR, "", "Its method ", Reason.SILENT_HOLDER),
+  METHOD_HANGS(Age.FOR, "", "Its call of ", Reason.SILENT_HOLDER),
+  BLOCKS_LOOP(Age.FOR, "", "Its class blocks ", Reason.SILENT_HOLDER),
   SILENT_HOLDER(Age.FOR, "", "", Reason.SILENT_HOLDER),
   NO_TAKER(Age.FOR, "", "", Reason.NO_TAKER),
   ACTORS_WAIT(Age.FOR, "Actors", "", Reason.NO_TAKER),

@@ -116,10 +116,7 @@ public final class OverviewBuilder {
   }
 
   private void findStuck(ActorUse type) {
-    long stuckMs = Math.min(thresholds.silentMs(), ActorUse.Stall.STUCK_MS);
-    type.stalls().stream().filter(stall -> stall.sinceMs() >= stuckMs).forEach(stall -> stuck.add(
-        new Stuck(Reason.SILENT_HOLDER, List.of(stall.actor()), List.of(), stall.text(), stall.sinceMs(),
-            stall.waits())));
+    type.stalls().stream().filter(stall -> stall.isStuck(thresholds)).forEach(stall -> stuck.add(stall.asFinding()));
     type.delay().filter(delay -> ActorDelays.isStuck(delay, thresholds)).ifPresent(delay ->
         stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));

@@ -26,6 +26,8 @@ public final class FindingSamples {
           stuck(Reason.DEADLOCK, "Deadlock. till/1 waits in compare for till/2.", "till/1", "till/2"));
       case PERHAPS_DEADLOCK -> Stream.of(stuck(Reason.PERHAPS_DEADLOCK, "Perhaps a deadlock. a holds x.", "x", "y"));
       case ACTOR_HANGS -> Stream.of(stuck(Reason.SILENT_HOLDER, "Its operation add has not finished.", "cart/42"));
+      case METHOD_HANGS -> Stream.of(stuck(Reason.SILENT_HOLDER, "Its call of refresh has not finished.", "prices"));
+      case BLOCKS_LOOP -> Stream.of(stuck(Reason.SILENT_HOLDER, "Its class blocks an event loop in book.", "ledger"));
       case METHOD_WAITS -> Stream.of(stuck(Reason.SILENT_HOLDER, "Its method take waits.", "inbox"));
       case SILENT_HOLDER -> Stream.of(stuck(Reason.SILENT_HOLDER, "web-1 holds it without a lease.", "stock"));
       case NO_TAKER -> Stream.of(stuck(Reason.NO_TAKER, "Nobody has taken an item for 60 s.", "jobs"));

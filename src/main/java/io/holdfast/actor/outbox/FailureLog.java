@@ -1,6 +1,7 @@
 package io.holdfast.actor.outbox;
 
 import io.holdfast.object.Clock;
+import io.holdfast.system.LogText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,6 @@ public final class FailureLog {
 
   /** The texts of users must not begin a line of the log. */
   public static String plain(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    return LogText.oneLine(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.actor.run;
 
+import io.holdfast.actor.outbox.FailureLog;
 import io.holdfast.actor.run.ReminderCall.Retry;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateChanges;
@@ -34,6 +35,7 @@ import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.object.StallWatch;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.types.pool.WorkerReports;
 import io.vertx.core.Future;
@@ -49,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.LoggerFactory;
 
 /**
  * The actors of one event loop. It loads them for their calls, reminders and messages, and unloads the idle ones. All
@@ -90,7 +93,7 @@ public final class ActorShard {
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
   private final HeldActors holds = new HeldActors(this);
-  final StallWatch stalls;
+  final StallWatch<RunningOperation> stalls;
   final StateReads reads;
   private final Set<ActorCell> heldBack = new HashSet<>(); // their reminders are due, but paused or without a class
   private final WallClockWatch watch = new WallClockWatch();
@@ -105,7 +108,7 @@ public final class ActorShard {
     this.table = table;
     this.loop = loop;
     spill = new ActorSpill(this);
-    stalls = new StallWatch(loop);
+    stalls = new StallWatch<>(loop, LoggerFactory.getLogger(FailureLog.LOGGER), "actors");
     reads = new StateReads(this, loop);
   }
 

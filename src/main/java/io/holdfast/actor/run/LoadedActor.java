@@ -35,6 +35,7 @@ import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.object.StallWatch;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -105,7 +106,7 @@ public final class LoadedActor implements ActorSite {
     return table.outboxes;
   }
 
-  StallWatch stalls() {
+  StallWatch<RunningOperation> stalls() {
     return cell.shard.stalls;
   }
 

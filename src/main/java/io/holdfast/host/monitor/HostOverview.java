@@ -189,7 +189,7 @@ public final class HostOverview {
         history.withTrace(nowMs, object.shown(ledger))).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
-            found.values().stream().flatMap(object -> object.stuck().stream()),
+            found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
             actors.tables().stream().flatMap(ActorTable::oldExceptions),
             withoutUsers(itself), certificates.findings(itself)).flatMap(some -> some).toList(),
         actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());

@@ -1,8 +1,10 @@
 package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.system.UsedMembers;
 import io.vertx.core.Future;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.util.List;
@@ -14,7 +16,9 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,11 +34,16 @@ public final class BlockingCode {
       + "|^java/util/concurrent/\\w*(Queue|Deque|Semaphore)\\..*TimeUnit"
       + "|^java/(sql/\\w*(Connection|Statement)|net/(Socket|\\w*URLConnection)|nio/file/Files)\\."
       + "|HttpClient\\.send\\(");
+  private static final Pattern ALSO_SUSPECT = Pattern.compile("^io/holdfast/client/blocking/|^javax/sql/"
+      + "|^java/sql/DriverManager|^(jakarta|javax)/persistence/EntityManager|/Jdbc(Template|Client)\\.");
+  private static final Pattern HANDS_OFF = Pattern.compile("\\.(executeBlocking|supplyAsync|runAsync)\\("
+      + "|Executor\\w*\\.(execute|submit)\\(|^java/lang/Thread\\.start");
   private static final List<Class<?>> SYNCHRONIZERS = List.of(BlockingQueue.class, Semaphore.class,
       CountDownLatch.class, CyclicBarrier.class, Phaser.class, Exchanger.class,
       java.util.concurrent.locks.Condition.class);
 
   private final List<Class<?>> lineage;
+  private final AtomicBoolean isExamined = new AtomicBoolean();
   private volatile Boolean blocks; // null until the class files are read
 
   BlockingCode(Class<?> type, boolean isSimple) {
@@ -55,8 +64,7 @@ public final class BlockingCode {
   /** Whether any method may block. All of them then leave the event loop, because they may share a lock. */
   public boolean blocks() {
     if (blocks == null) {
-      List<Method> methods = Stream.of(lineage.get(0).getMethods())
-          .filter(each -> !each.isBridge() && each.getDeclaringClass() != Object.class).toList();
+      List<Method> methods = publicMethods();
       List<String> used = lineage.stream().flatMap(each -> UsedMembers.ofAllClasses(each).stream()).toList();
       // A class that uses Vert.x shares its fields with its callbacks, and moves its blocking code by itself.
       boolean usesVertx = methods.stream().anyMatch(each -> each.getReturnType() == Future.class)
@@ -65,6 +73,44 @@ public final class BlockingCode {
           .flatMap(each -> Stream.of(each.getExceptionTypes())).map(Class::getName).anyMatch(OF_BLOCKING::contains));
     }
     return blocks;
+  }
+
+  private List<Method> publicMethods() {
+    return Stream.of(lineage.get(0).getMethods())
+        .filter(each -> !each.isBridge() && each.getDeclaringClass() != Object.class).toList();
+  }
+
+  /**
+   * Whether a method that {@link #blocks} leaves on the event loop seems to block all the same. This only ever warns.
+   * It reads the files of the class.
+   *
+   * @param instance null if there is none yet
+   */
+  public boolean isSuspect(Object instance) {
+    Set<String> harmless = lineage.stream().flatMap(each -> Stream.of(each.getDeclaredMethods()))
+        .filter(BlockingCode::isInterruptible).map(Method::getName).collect(Collectors.toSet());
+    List<UsedMembers.MethodBody> bodies = lineage.stream().flatMap(each -> UsedMembers.byMethod(each).stream())
+        .filter(body -> !body.method().startsWith("<") && !harmless.contains(body.method().split("\\(")[0])).toList();
+    List<String> used = bodies.stream().flatMap(body -> body.members().stream()).toList();
+    return !lineage.isEmpty() && !blocks() && used.stream().noneMatch(HANDS_OFF.asPredicate())
+        && (used.stream().anyMatch(BLOCKING_MEMBER.asPredicate().or(ALSO_SUSPECT.asPredicate()))
+            || instance != null && lineage.stream().flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .anyMatch(field -> holdsBlockingProxy(instance, field)));
+  }
+
+  /** Returns true only once, because a registered class may have many instances. */
+  public boolean isUnexamined() {
+    return !isExamined.getAndSet(true);
+  }
+
+  private static boolean holdsBlockingProxy(Object instance, Field field) {
+    try {
+      Object held = field.getType().isInterface() && field.trySetAccessible() ? field.get(instance) : null;
+      Object behind = ReferenceHandler.behind(held) == null ? held : ReferenceHandler.behind(held);
+      return behind != null && behind.getClass().getName().startsWith("io.holdfast.client.blocking.");
+    } catch (IllegalAccessException | IllegalArgumentException unreadable) {
+      return false;
+    }
   }
 
   /** Whether the class exists so that threads can wait for each other, as a {@code BlockingQueue} does. */

@@ -1,6 +1,7 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OnWorker;
@@ -13,16 +14,24 @@ import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.MethodThreads;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.OperationContext;
+import io.holdfast.object.RunningCall;
+import io.holdfast.object.StallWatch;
 import io.holdfast.object.UserObject;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.object.reference.InstanceReferences.ChildRule;
 import io.holdfast.object.reference.ReferenceOwner;
+import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Who;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
@@ -47,15 +56,21 @@ public abstract class PlainObject<F> extends UserObject<F> {
   boolean onWorker; // its class or its deployment says so
   private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
+  private CallRules rules = CallRules.DEFAULT;
+  private final LoopBlocking blocking = new LoopBlocking(this::loggedName);
+  private final Map<Call, RunningMethod> awaited = new LinkedHashMap<>(0); // the oldest first
+  private RunningMethod latest; // has returned a Future, and is about to be awaited; else null
   InstanceReferences references; // null while there is no instance here
 
   PlainObject(Object instance) {
+    this();
     this.instance = instance;
     onWorker = instance.getClass().isAnnotationPresent(OnWorker.class);
   }
 
   /** An object that {@linkplain #adopt adopts} its instances. */
   PlainObject() {
+    tellsUse();
   }
 
   /** @param state the state form of the instance's class; null if it has none */
@@ -76,30 +91,91 @@ public abstract class PlainObject<F> extends UserObject<F> {
     onWorker = true;
   }
 
-  @Override
-  protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
-    return perform(operation, arguments, running());
+  /** Returns this object. */
+  public final PlainObject<F> following(CallRules ofDeployment) {
+    rules = ofDeployment;
+    return this;
   }
 
-  private Object perform(OperationModel operation, Arguments arguments, Call call) throws Throwable {
+  @Override
+  protected final boolean isReentrant() {
+    return rules.isReentrant();
+  }
+
+  @Override
+  protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
+    RunningMethod run = new RunningMethod(this, running(), origin());
+    Object result = begin(operation, arguments, run);
+    latest = result instanceof Future ? run : null;
+    return result;
+  }
+
+  /** Runs the method, or has it {@linkplain #performLater run later}. */
+  Object begin(OperationModel operation, Arguments arguments, RunningMethod run) throws Throwable {
+    return perform(operation, arguments, run);
+  }
+
+  private Object perform(OperationModel operation, Arguments arguments, RunningMethod run) throws Throwable {
+    Call call = run.call;
     ObjectEnvironment host = host();
     PlainMethod method = operation.plain();
     MethodThread thread = threadOf(method, host);
     if (thread == null) {
       return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks)
-          .compose(known -> performLater(operation, arguments, call));
+          .compose(known -> performLater(operation, arguments, run));
     }
     Object target = references == null ? instance : references.begin(call, operation);
     ReferenceScope scope = references == null ? ReferenceScope.NONE : references.scopeOf(call);
-    return switch (thread) {
-      case EVENT_LOOP -> {
-        Object result = operation.run(target, arguments, scope);
-        yield result instanceof Future<?> later ? afterCallbacks(later) : result;
+    if (thread == MethodThread.EVENT_LOOP) {
+      Object result = runOnLoop(run, operation, target, arguments, scope);
+      return result instanceof Future<?> later ? outcomeOf(run, later, operation, scope) : result;
+    }
+    Callable<Object> step = inContext(run.interruptible(step(operation, target, arguments, scope)));
+    Function<Future<?>, Future<Object>> finish = afterFuture(operation);
+    return run.abortable(thread == MethodThread.WORKER ? host.runOnWorker(step) : ownThreads().run(call, method, step))
+        .compose(result -> result instanceof Future<?> later ? finish.apply(outcomeOf(run, later, operation, scope))
+            : Future.succeededFuture(result));
+  }
+
+  private Object runOnLoop(RunningMethod run, OperationModel operation, Object target, Arguments arguments,
+      ReferenceScope scope) throws Throwable {
+    StallWatch<RunningCall> watch = host().methodWatch();
+    if (watch == null) {
+      return operation.run(target, arguments, scope);
+    }
+    RunningCall outer = watch.setOnLoop(run);
+    run.beginsOnLoop(host().clock().nowMs());
+    try {
+      return operation.run(target, arguments, scope);
+    } finally {
+      watch.setOnLoop(outer);
+      long nowMs = host().clock().nowMs();
+      blocking.measure(operation.name(), run.leavesLoop(nowMs, (RunningMethod) outer), nowMs);
+    }
+  }
+
+  /** Waits for the Future that a method has returned. On any thread. */
+  private Future<?> outcomeOf(RunningMethod run, Future<?> returned, OperationModel operation, ReferenceScope scope) {
+    if (!isReentrant() || returned.isComplete()) {
+      return run.abortable(afterCallbacks(returned));
+    }
+    stepAside(run.call);
+    // The result may be a part of the instance, so it is copied before the next call can change it.
+    return run.abortable(afterCallbacks(returned.compose(result -> {
+      ContextInternal code = host().codeContext();
+      if (code.inThread() && onWorker != code.isEventLoopContext()) {
+        return Future.succeededFuture(copyOf(result, operation, scope));
       }
-      case WORKER -> resultOf(operation, host.runOnWorker(inContext(step(operation, target, arguments, scope))));
-      case OWN -> resultOf(operation,
-          ownThreads().run(call, method, inContext(step(operation, target, arguments, scope))));
-    };
+      return onWorker ? host().runOnWorker(() -> copyOf(result, operation, scope)) : Future.succeededFuture(result);
+    })));
+  }
+
+  private static Object copyOf(Object result, OperationModel operation, ReferenceScope scope) {
+    try {
+      return scope.apply(() -> operation.resultValue(result));
+    } catch (RuntimeException | StackOverflowError noValue) {
+      return result; // its turn says why
+    }
   }
 
   /** Returns null if the choice needs the files of the class, which an event loop must not read. */
@@ -125,7 +201,6 @@ public abstract class PlainObject<F> extends UserObject<F> {
   private MethodThreads ownThreads() {
     if (threads == null) {
       threads = newThreads(instance);
-      tellsUse();
     }
     return threads;
   }
@@ -143,17 +218,12 @@ public abstract class PlainObject<F> extends UserObject<F> {
     };
   }
 
-  private Future<Object> resultOf(OperationModel operation, Future<Object> returned) {
-    Function<Future<?>, Future<Object>> finish = afterFuture(operation);
-    return returned.compose(result -> result instanceof Future<?> later ? finish.apply(afterCallbacks(later))
-        : Future.succeededFuture(result));
-  }
-
-  final Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
+  final Future<Object> performLater(OperationModel operation, Arguments arguments, RunningMethod run) {
     Runnable leave = operationContext().enter();
     try {
       requireAlive();
-      Object result = perform(operation, arguments, call);
+      run.requireNotAborted();
+      Object result = perform(operation, arguments, run);
       return result instanceof Future<?> later ? later.map(value -> value) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
       return Future.failedFuture(thrown);
@@ -169,7 +239,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected boolean isInUse() {
-    return threads != null && threads.holdsTurn();
+    return threads != null && threads.holdsTurn() || blocking.hasFound() && blocking.isRecent(nowMs());
   }
 
   @Override
@@ -196,12 +266,85 @@ public abstract class PlainObject<F> extends UserObject<F> {
     return later -> later.map(value -> value);
   }
 
+  // ---------------------------------------------------------------- methods that take long
+
+  @Override
+  protected final void awaits(Call call) {
+    if (latest != null && latest.call == call) {
+      awaited.put(call, latest);
+      latest.watch(host(), rules.timeLimitMs());
+      latest = null;
+    }
+  }
+
+  @Override
+  protected final void hasAwaited(Call call) {
+    RunningMethod run = awaited.remove(call);
+    if (run != null) {
+      run.end();
+      chargeLoop(run.isOnLoop() && !isReentrant() ? run.ageMs() : 0);
+    }
+    if (threads != null) {
+      threads.finish(call);
+    }
+  }
+
+  /** The call that holds the turn, if it has run for a second or more. */
+  private Optional<RunningMethod> holder() {
+    return Optional.ofNullable(awaited.get(awaitedCall())).filter(run -> run.ageMs() >= StallWatch.NOTABLE_MS);
+  }
+
+  /** Aborts that call, or else the oldest that overlaps with others. Returns its method. */
+  public final Optional<String> abort() {
+    Optional<RunningMethod> found = holder().or(() -> awaited.values().stream()
+        .filter(run -> run.ageMs() >= StallWatch.NOTABLE_MS && run.hangs()).findFirst());
+    found.ifPresent(run -> run.abort("was aborted by an operator"));
+    return found.map(RunningMethod::method);
+  }
+
+  /** The call is being aborted. Returns the error for its caller, which begins with this text. */
+  Unknown aborts(Call call, String why) {
+    return new Unknown(why + ". It may have had effects, and its code may still run; look at the object before you "
+        + "call again");
+  }
+
+  final boolean waitsForAnotherCaller(Call call) {
+    return threads != null && (call == awaitedCall() ? threads.stuck().isPresent() : !isReentrant());
+  }
+
+  @Override
+  protected Who whoAwaits(int most) {
+    return holder().map(run -> run.who(run.method(), most, queued())).orElse(null);
+  }
+
+  @Override
+  protected final String awaitedLabel() {
+    return holder().map(RunningMethod::method).orElse(null);
+  }
+
+  @Override
+  protected final Optional<Stuck> finding() {
+    return Optional.ofNullable(threads).flatMap(MethodThreads::stuck).or(() -> blocking.finding(objectName(), nowMs()));
+  }
+
+  private void warnIfItSeemsToBlock() {
+    Object own = instance;
+    ownModel().operations().stream().map(OperationModel::plain).filter(Objects::nonNull).limit(1)
+        .map(PlainMethod::blocking).filter(code -> !onWorker && host().codeContext() != null && code.isUnexamined())
+        .forEach(code -> OwnThreads.HOST.run(host().codeContext(), () -> code.isSuspect(own)).onSuccess(isSuspect -> {
+          if (isSuspect) {
+            LoopBlocking.warnOfSuspicion(loggedName(), own.getClass());
+          }
+        }));
+  }
+
   // ---------------------------------------------------------------- references
 
   @Override
   protected void begins() {
     references = newReferences(ownModel(), () -> instance, isDurable() ? ChildRule.COPY : ChildRule.SHARE,
         instance instanceof StateForm);
+    warnIfItSeemsToBlock();
   }
 
   /** @param hasState whether the changes of a call can be taken back */
@@ -273,6 +416,15 @@ public abstract class PlainObject<F> extends UserObject<F> {
   }
 
   // ---------------------------------------------------------------- its end
+
+  @Override
+  protected final void stopsAwaiting() {
+    awaited.values().forEach(RunningMethod::end);
+    awaited.clear();
+    if (threads != null) {
+      threads.end();
+    }
+  }
 
   @Override
   protected void closed() {

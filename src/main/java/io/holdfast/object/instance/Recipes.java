@@ -28,14 +28,16 @@ public final class Recipes {
   public static final class Deployed {
     public final Recipe recipe;
     public final ObjectType type;
+    final CallRules rules;
     final ContextInternal context;
     final AtomicBoolean hasToldFields = new AtomicBoolean();
     /** Completes when its latest instance is closed. */
     volatile Future<?> closed = Future.succeededFuture();
     private volatile Long failedAtMs;
 
-    public Deployed(Recipe recipe, ObjectType type, ContextInternal context) {
+    public Deployed(Recipe recipe, CallRules rules, ObjectType type, ContextInternal context) {
       this.recipe = recipe;
+      this.rules = rules;
       this.type = type;
       this.context = context;
     }

@@ -1,6 +1,7 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -14,13 +15,16 @@ import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.reference.InstanceReferences;
+import io.holdfast.overview.Who;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -63,7 +67,7 @@ public final class StandingInstance extends DescribedInstance {
     private ObjectDeployment contexts;
     private InstanceReferences references;
     private volatile Object instance; // null until the factory has returned
-    private Promise<Object> running; // the answer of a call that is awaited; null for none
+    private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
     private volatile boolean isLeaving;
     private volatile boolean isAbandoned; // nothing of its last call is stored
 
@@ -175,6 +179,8 @@ public final class StandingInstance extends DescribedInstance {
     InstanceState state = own.deployed.recipe.stateOf(own.instance);
     if (state == null) {
       return new Made(null, null);
+    } else if (own.deployed.rules.isReentrant()) {
+      throw new BadArguments(CallRules.NOT_WITH_STATE);
     }
     state.scope = own.references.scopeOfState();
     return new Made(state,
@@ -193,6 +199,7 @@ public final class StandingInstance extends DescribedInstance {
       unstored = made.result().toStore;
       adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
           own.references);
+      following(own.deployed.rules);
       become(own.deployed.type.model(), own.contexts.methods());
       own.deployed.failed(null);
       failures = 0;
@@ -243,13 +250,10 @@ public final class StandingInstance extends DescribedInstance {
       return;
     }
     own.isLeaving = true;
-    if (own.running != null && whyEnded() == null) {
-      Promise<Object> running = own.running;
-      host().clock().after(FAREWELL_MS, () -> {
-        own.isAbandoned = !running.future().isComplete();
-        running.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance was "
-            + "undeployed. Nothing of it is stored, but it may have had other effects"));
-      });
+    if (!own.running.isEmpty() && whyEnded() == null) {
+      host().clock().after(FAREWELL_MS, () -> own.running.values().forEach(answer -> own.isAbandoned |= answer.tryFail(
+          new Unknown("a call of '" + objectName() + "' was still running when its instance was undeployed. Nothing of "
+              + "it is stored, but it may have had other effects"))));
     } else if (own.begun.future().isComplete()) {
       close(own);
     } else { // it is closed when its factory returns, but a factory that hangs must not hold up an undeployment
@@ -381,8 +385,7 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     Life own = life;
-    Object result = state == null && !operation.reads() && isDurable() && running().caller().repeatable()
-        ? performOnce(own, operation, arguments) : super.perform(operation, arguments);
+    Object result = super.perform(operation, arguments);
     if (state != null && operation.plain().returnsReference()) {
       result = result instanceof Future<?> later ? later.map(awaited -> withoutChild(own, operation, awaited))
           : withoutChild(own, operation, result);
@@ -391,7 +394,7 @@ public final class StandingInstance extends DescribedInstance {
       return result;
     }
     Promise<Object> answer = Promise.promise();
-    own.running = answer;
+    own.running.put(running(), answer);
     later.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     return answer.future();
   }
@@ -407,17 +410,38 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   /** All effects of a singleton are outside the log. So the log first notes that a repeat must not run it again. */
-  private Future<Object> performOnce(Life own, OperationModel operation, Arguments arguments) {
-    Call call = running();
+  @Override
+  Object begin(OperationModel operation, Arguments arguments, RunningMethod run) throws Throwable {
+    if (state != null || operation.reads() || !isDurable() || !run.call.caller().repeatable()) {
+      return super.begin(operation, arguments, run);
+    }
+    Life own = life;
     mayRunElsewhere();
     return onContext(this::lastKept).compose(noted -> own.isAbandoned ? Future.succeededFuture()
-        : performLater(operation, arguments, call));
+        : performLater(operation, arguments, run));
+  }
+
+  /** The method may have left the state half changed, so a new instance takes the stored one. */
+  @Override
+  Unknown aborts(Call call, String why) {
+    Unknown discarded = new Unknown(why + ". Nothing of it is stored, but it may have had other effects");
+    if (state == null || !life.running.get(call).tryFail(discarded)) {
+      return super.aborts(call, why);
+    }
+    life.isAbandoned = true;
+    life.isLeaving = true;
+    return discarded;
+  }
+
+  @Override
+  protected Who whoAwaits(int most) {
+    return life != null && life.serves() ? super.whoAwaits(most) : null;
   }
 
   @Override
   protected HoldfastException ran(OperationModel operation) {
     Life own = life;
-    own.running = null;
+    own.running.remove(running());
     HoldfastException refused = null;
     if (!operation.reads() && state != null && !own.isAbandoned) {
       keepAnswer();
@@ -429,7 +453,7 @@ public final class StandingInstance extends DescribedInstance {
       references = null;
       own.references.end(whyEnded());
     }
-    if (own.isLeaving) {
+    if (own.isLeaving && own.running.isEmpty()) {
       host().run(() -> close(own)); // the result is read first, and may be a part of the instance
     }
     return refused;

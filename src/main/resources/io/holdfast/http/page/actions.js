@@ -108,8 +108,8 @@ export function abort(actor) {
   return {
     verb: 'Abort',
     question: html`Abort the operation of <${ObjectName} name=${actor} />?`,
-    effects: ['It has no effect, and its call fails. The actor keeps its state, and goes on with the next call.',
-      'The code itself is not interrupted.'],
+    effects: ['Its call fails, and the next one runs. An actor or a durable object keeps the state that it had before.',
+      'The method of a plain object may have had effects, and its thread is interrupted. Other code runs on.'],
     run: async () => {
       if (await callHost('abort_operation', { actor }) === null) {
         throw new Error('It has finished meanwhile.');

@@ -30,6 +30,8 @@ function oneThing({ kind, objects, clients }, names) {
     case 'refuses_writes': return 'A host refuses writes';
     case 'stopped': return 'A part of the cluster is stopped';
     case 'actor_hangs': return `${what} hangs`;
+    case 'method_hangs': return `A method of ${what} hangs`;
+    case 'blocks_loop': return `A method of ${what} blocks an event loop`;
     case 'method_waits': return `Calls wait behind a method of ${what}`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';

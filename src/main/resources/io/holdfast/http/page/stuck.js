@@ -10,7 +10,7 @@ const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
 function remedies({ objects, clients }, kind, overview, names, me) {
-  if (kind === 'actor_hangs' || kind === 'deadlock' && !clients.length) {
+  if (kind === 'actor_hangs' || kind === 'method_hangs' || kind === 'deadlock' && !clients.length) {
     return [abort(objects[0])];
   }
   return HOLDERS.has(kind) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];
