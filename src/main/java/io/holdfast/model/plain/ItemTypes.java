@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -61,7 +62,7 @@ final class ItemTypes {
   }
 
   private static boolean isAnyCollection(Type declared) {
-    return declared.getTypeName().matches("java\\.(util\\.Collection|lang\\.Iterable)<\\?>");
+    return declared.getTypeName().matches("java\\.(util\\.(Collection|List|Set)|lang\\.Iterable)<\\?>");
   }
 
   private JavaType typeOf(JavaType container, int index, Collection<?> contents) {
@@ -88,7 +89,19 @@ final class ItemTypes {
   }
 
   Conversion conversionOf(MethodForm form, int parameter) {
-    return preferring(typeOf(form.method(), parameter), form.parameters().get(parameter));
+    Type declared = form.method().getGenericParameterTypes()[parameter];
+    Conversion otherwise = form.parameters().get(parameter);
+    if (named != null && (declared == Object.class || isAnyCollection(declared))) {
+      // The position of such a parameter only suggests its type, so the other type arguments are tried next.
+      for (JavaType each : named.getBindings().getTypeParameters()) {
+        otherwise = preferring(declared == Object.class ? each : collectionOf(declared, each), otherwise);
+      }
+    }
+    return preferring(typeOf(form.method(), parameter), otherwise);
+  }
+
+  private static JavaType collectionOf(Type declared, JavaType item) {
+    return TYPES.constructCollectionType(TypeFactory.rawClass(declared) == Set.class ? Set.class : List.class, item);
   }
 
   private JavaType typeOf(Method method, int parameter) {
@@ -96,7 +109,7 @@ final class ItemTypes {
     if (declared == Object.class) {
       return typeOfObject(method, parameter);
     } else if (isAnyCollection(declared)) {
-      return TYPES.constructCollectionType(List.class, key);
+      return collectionOf(declared, key);
     }
     // A proxy and an anonymous class have no type parameters, so only the supertype's declaration has the arguments.
     return Stream.ofNullable(named).flatMap(each -> Stream.of(each.getRawClass().getMethods()))
@@ -122,7 +135,8 @@ final class ItemTypes {
     } catch (IllegalArgumentException noValue) {
       return declared;
     }
-    return ClassNames.areIn(type) ? declared : Conversion.of(declared.expects(), given -> {
+    boolean saysNothing = named != null && type.isJavaLangObject();
+    return saysNothing || ClassNames.areIn(type) ? declared : Conversion.of(declared.expects(), given -> {
       try {
         Object converted = preferred.toJava(given);
         return !isGuessed || isSame(preferred.toValue(converted), given) ? converted : declared.toJava(given);

@@ -17,6 +17,7 @@ import io.holdfast.model.plain.CallersTypes;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,33 @@ class GenericClassesTest extends WithHost {
 
     public void fill(T given) {
       content = given;
+    }
+  }
+
+  public interface Ranks<N, R> {
+    void rank(N name, R rank);
+
+    boolean isTaken(Object rank);
+
+    boolean areTaken(Set<?> ranks);
+  }
+
+  public static class Ladder<N, R> implements Ranks<N, R> {
+    private final Map<R, N> names = new HashMap<>();
+
+    @Override
+    public void rank(N name, R rank) {
+      names.put(rank, name);
+    }
+
+    @Override
+    public boolean isTaken(Object rank) {
+      return names.containsKey(rank);
+    }
+
+    @Override
+    public boolean areTaken(Set<?> ranks) {
+      return names.keySet().containsAll(ranks);
     }
   }
 
@@ -78,6 +106,14 @@ class GenericClassesTest extends WithHost {
       assertThat(map.get(1)).isEqualTo("uno");
       assertThat(log.messages()).singleElement().asString().contains("an earlier caller", "typeArguments");
     }
+  }
+
+  @Test
+  void anUntypedParameterFindsWhatWasStoredAsAnyTypeArgument() {
+    Ranks<String, Integer> ranks = objects.blocking().existing(Ranks.class, share(new Ladder<>()), String.class,
+        Integer.class);
+    ranks.rank("ann", 1);
+    assertThat(List.of(ranks.isTaken(1), ranks.areTaken(Set.of(1)))).containsOnly(true);
   }
 
   @Test
