@@ -349,6 +349,13 @@
       <version>1.0.13.RELEASE</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- for its lazy proxies and collections -->
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>6.6.53.Final</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
