@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.binding.ContainerUse;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.HiddenProperties;
 import io.holdfast.model.binding.JavaSchemas;
 import io.holdfast.model.binding.LazyHandle;
 import io.holdfast.model.binding.StoredKind;
@@ -73,6 +74,9 @@ public final class RecordShape implements Conversion {
       Arrays.setAll(conversions, i -> Conversion.of(conversions[i].expects(),
           ContainerUse.converting(facts, conversions[i]::toJava),
           ContainerUse.converting(facts, conversions[i]::toValue)));
+    }
+    if (parts.hasBeans()) {
+      Arrays.setAll(conversions, i -> HiddenProperties.storing(conversions[i]));
     }
   }
 

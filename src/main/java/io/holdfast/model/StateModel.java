@@ -15,6 +15,7 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.CopyCheck;
 import io.holdfast.model.binding.CopyCheck.Kind;
 import io.holdfast.model.binding.CopyCheck.Loss;
+import io.holdfast.model.binding.HiddenProperties;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.JavaSchemas;
 import io.holdfast.model.binding.RecordForm;
@@ -22,6 +23,7 @@ import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.binding.StateConversion;
 import io.holdfast.model.binding.StoredKind;
+import io.holdfast.model.binding.UnknownFields;
 import io.holdfast.model.binding.UpgradeParts;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ClassSchema;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -179,7 +182,14 @@ public final class StateModel {
 
   /** Converts a state that a client has edited, without losing what its annotations hide. */
   public static Value toValue(Object state) {
-    return state instanceof Record ? ofClient(state.getClass()).toValue(state) : JavaValues.toValue(state);
+    return state instanceof Record ? ofClient(state.getClass()).toValue(state)
+        : HiddenProperties.whileStoring(() -> JavaValues.toValue(state));
+  }
+
+  /** Applies a client's edit to the object that it has read, and keeps the fields that its class does not know. */
+  public static <S> Value edit(Value stored, Class<S> type, S state, UnaryOperator<S> change) {
+    Value seen = RecordForm.current().attempt(() -> toValue(state)); // the edit may be what makes it writable
+    return UnknownFields.keep(type, stored, seen, toValue(change.apply(state)), each -> toValue(toJava(each, type)));
   }
 
   private static Conversion ofClient(Class<?> type) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.helpers.CyclicBuffer;
+import com.google.common.collect.ImmutableMap;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LogLines;
 import io.holdfast.types.SharedDict;
@@ -17,7 +18,10 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.HdrHistogram.Histogram;
@@ -66,7 +70,7 @@ class OrdinaryClassesTest {
     return queue.operation("put").parameters().get(0).conversion().toValue(item);
   }
 
-  private static Object throughQueue(Class<?> type, Object item) {
+  static Object throughQueue(Class<?> type, Object item) {
     TypeModel queue = TypeModel.of(SharedQueue.class, type);
     return queue.operation("get").converter().apply(ValueJson.fromText(ValueJson.toText(put(queue, item))));
   }
@@ -89,7 +93,6 @@ class OrdinaryClassesTest {
       assertThatIllegalArgumentException().isThrownBy(() -> throughQueue(object.getClass(), object))
           .withMessageContainingAll(object.getClass().getName(), "-parameters");
     }
-    assertThat(warnings()).singleElement().asString().contains("Shapes$Swapped", "-parameters");
   }
 
   @ParameterizedTest
@@ -210,8 +213,8 @@ class OrdinaryClassesTest {
   }
 
   @Test
-  void aClassThatIsOnlyWrittenIsNeverConstructed() {
-    JavaValues.toValue(new Receipt("Ann"));
+  void sendingAnObjectNeverCallsItsConstructor() {
+    put(TypeModel.of(SharedQueue.class, Receipt.class), new Receipt("Ann"));
     assertThat(new Receipt("Bob").number).isEqualTo(2);
   }
 
@@ -228,12 +231,59 @@ class OrdinaryClassesTest {
   }
 
   @Test
-  void aFieldThatTheConstructorDerivesCostsFewCopies() {
-    TypeModel queue = TypeModel.of(SharedQueue.class, Squared.class);
-    for (int side = 0; side < 2_000; side++) {
-      put(queue, new Squared(side));
-    }
-    assertThat(Squared.made - 2_000).isBetween(1, 50);
+  void aFieldThatTheConstructorDerivesIsNotReported() {
+    put(TypeModel.of(SharedQueue.class, Squared.class), new Squared(3));
+    assertThat(Squared.made).isOne();
     assertThat(warnings()).isEmpty();
+  }
+
+  public static class Fine {
+    public int amount = 100;
+  }
+
+  public static class LateFine extends Fine {
+    public int surcharge = 30;
+  }
+
+  public static class Hits extends ArrayList<String> {
+    private int total = 250;
+  }
+
+  public static class Facets extends HashMap<String, Integer> {
+    private String query = "cats";
+  }
+
+  public static class Card {
+    public String holder = "Ann";
+    private int pin = 4711;
+    private final Object lock = new Object();
+  }
+
+  public static class Library {
+    public Fine fine() {
+      return new LateFine();
+    }
+
+    public Hits hits() {
+      return new Hits();
+    }
+
+    public List<Map<String, Integer>> facets() {
+      return List.of(new Facets(), ImmutableMap.of("a", 1, "b", 2));
+    }
+
+    public Card card() {
+      return new Card();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fine, [LateFine.surcharge]", "hits, [Hits.total]", "facets, [Facets.query]", "card, [Card.pin]"})
+  void aHostThatOnlyWritesAResultReportsItsLostFields(String method, String fields) throws Throwable {
+    OperationModel operation = TypeModel.ofPlainClass("library", Library.class, Set.of()).operation(method);
+    for (int i = 0; i < 2; i++) {
+      operation.resultValue(operation.run(new Library(), Arguments.none()));
+    }
+    assertThat(warnings()).singleElement().asString().contains(fields);
   }
 }

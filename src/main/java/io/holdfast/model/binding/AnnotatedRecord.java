@@ -26,13 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A record with Jackson's annotations. It is written in the current {@link RecordForm}, and read from any form that the
@@ -42,8 +39,6 @@ final class AnnotatedRecord implements Conversion {
   /** Set during a second attempt to read. Nested records then get only one, or the time would double at each level. */
   private static final ThreadLocal<Boolean> RETRYING = ThreadLocal.withInitial(() -> false);
   private static final ThreadLocal<long[]> USES = ThreadLocal.withInitial(() -> new long[1]);
-  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet(); // a few for each class
-  private static final Logger log = LoggerFactory.getLogger(AnnotatedRecord.class);
 
   private final RecordShape plain;
   private final Conversion annotated;
@@ -157,7 +152,7 @@ final class AnnotatedRecord implements Conversion {
     if (form == RecordForm.PLAIN || object == null) {
       return plain.toValue(object);
     } else if (ContainerUse.isConverting()) {
-      return ContainerUse.write(this, object);
+      return ContainerUse.write(this, object, this::warnOfHiddenPart);
     }
     Value value = annotated.toValue(object);
     if (form != RecordForm.WITH_HIDDEN) {
@@ -180,9 +175,7 @@ final class AnnotatedRecord implements Conversion {
   }
 
   static void warn(String text) {
-    if (WARNED.add(text)) {
-      log.warn("{}", text);
-    }
+    OneWarning.log(AnnotatedRecord.class, text);
   }
 
   /** The tuple of all components, as dicts have stored it. It must not show what the annotations hide. */
@@ -205,7 +198,7 @@ final class AnnotatedRecord implements Conversion {
   public Object toJava(Value value) {
     RecordForm form = form();
     if (refusal == null && ContainerUse.isConverting()) {
-      return ContainerUse.read(this, value);
+      return ContainerUse.read(this, value, mayBePlain(value));
     } else if (refusal != null || value instanceof TupleValue tuple && tuple.items().size() == plainNames.size()) {
       return plain.toJava(value);
     } else if (form == RecordForm.PLAIN) {

@@ -4,12 +4,18 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.util.RawValue;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ClassFields.OneField;
@@ -17,6 +23,10 @@ import io.holdfast.model.reference.ProxyConversion;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Deployable;
+import io.vertx.core.Handler;
+import io.vertx.core.streams.StreamBase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -31,6 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.BaseStream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A class of the user's that is no record: Jackson finds its properties, and they become a dict. The values of the
@@ -63,23 +74,32 @@ final class BeanConversion implements Conversion {
    */
   static Conversion of(JavaType type, Conversions parts, boolean reads) {
     Class<?> raw = type.getRawClass();
+    if (LazyEntities.isProxy(raw)) {
+      return new BeanConversion(type, MAPPER, false);
+    }
     requireData(raw);
+    if (isOfVertx(raw)) {
+      parts.noteNewerKind();
+    }
     if (!reads && Modifier.isAbstract(raw.getModifiers())) { // what is returned has a class of its own
       return Conversion.of("any value", value -> value, !RemoteTypes.canBeRemote(raw) ? JavaValues::toValue
           : new ProxyConversion(type, false, JavaValues::toValue)::toValue);
     }
     BeanDescription written = MAPPER.getSerializationConfig().introspect(type);
+    JavaType readAs = BeanReading.readAs(written.getClassInfo(), type);
+    if (type.isAbstract() && !readAs.equals(type) && !canBeMade(type, false)) {
+      parts.noteNewerKind();
+      Conversion concrete = parts.of(readAs);
+      return Conversion.of(concrete.expects(), concrete::toJava, JavaValues::toValue);
+    }
     boolean annotated = written.getClassInfo().hasAnnotation(JsonSerialize.class);
     if (!annotated && written.findJsonValueAccessor() == null) {
-      requireProperties(type, written, parts);
+      requireProperties(type, written, parts, reads);
     }
     if (reads && !canBeMade(type, written.findJsonValueAccessor() != null)) {
       throw new IllegalArgumentException(raw.getName() + " can be written but not read back: " + whyNotMade(written));
     }
-    if (reads) {
-      CopyWatch.start(raw);
-    }
-    return new BeanConversion(type, MAPPER, !parts.isForState()); // a state has a stricter check of its own
+    return new BeanConversion(type, MAPPER, true);
   }
 
   /** Classes of Java's own that have no conversion hold threads, files, connections …, which no copy can be. */
@@ -87,10 +107,24 @@ final class BeanConversion implements Conversion {
     for (Class<?> each = raw; each != null && each != Object.class; each = each.getSuperclass()) {
       String name = each.getName();
       if (each.isPrimitive() || name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("jdk.")
-          || name.startsWith("sun.") || name.startsWith("io.vertx.") || name.startsWith("io.netty.")) {
+          || name.startsWith("sun.") || name.startsWith("io.netty.")) {
         throw new IllegalArgumentException(raw.getName() + " can never be a value; use " + instead(each));
+      } else if (name.startsWith("io.vertx.") && isLive(each)) {
+        throw new IllegalArgumentException(raw.getName() + " can never be a value, because it is an interface or a "
+            + "running part of Vert.x; use a data object, " + instead(each));
       }
     }
+  }
+
+  /** The packages of Vert.x also have options and other beans, and applications put their own classes there. */
+  private static boolean isLive(Class<?> type) {
+    return type.isInterface() && !type.isAnnotationPresent(JsonTypeInfo.class) || !BeanReading.mayBeData(type)
+        || type.getName().matches(".*\\.(impl|internal)\\..*") || Stream.of(Deployable.class, Handler.class,
+            StreamBase.class, AsyncResult.class).anyMatch(each -> each.isAssignableFrom(type));
+  }
+
+  static boolean isOfVertx(Class<?> type) {
+    return type != null && (type.getName().startsWith("io.vertx.") || isOfVertx(type.getSuperclass()));
   }
 
   private static String instead(Class<?> type) {
@@ -110,14 +144,14 @@ final class BeanConversion implements Conversion {
         : "text, a number, a record or another type of docs/java-values.md";
   }
 
-  private static void requireProperties(JavaType type, BeanDescription written, Conversions parts) {
+  private static void requireProperties(JavaType type, BeanDescription written, Conversions parts, boolean reads) {
     boolean any = false;
     for (BeanPropertyDefinition property : written.findProperties()) {
       if (property.couldSerialize()) {
         any = true;
         if (BeanProperties.isOurs(property.getAccessor())) {
           try {
-            parts.of(property.getPrimaryType());
+            BeanProperties.requireValue(property, parts, reads);
           } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("property '" + property.getName() + "' of "
                 + type.getRawClass().getName() + ": " + e.getMessage(), e);
@@ -125,7 +159,18 @@ final class BeanConversion implements Conversion {
         }
       }
     }
-    if (!any && !written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
+    Class<?> raw = type.getRawClass();
+    if (any || written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
+      return;
+    } else if (KotlinClasses.isObject(raw)) {
+      if (KotlinClasses.hasVariables(raw)) {
+        throw new IllegalArgumentException(raw.getName() + " can never be a value: it is a Kotlin object with private "
+            + "variables, of which each process has its own; use a data class");
+      }
+      parts.noteNewerKind();
+    } else if (type.isAbstract() && KotlinClasses.isOne(raw)) {
+      throw new IllegalArgumentException(raw.getName() + " cannot be read: " + whyNotMade(written));
+    } else {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be a value: it has no public "
           + "getters or fields; " + (type.isInterface() ? "if it is data, declare a record" : "make it a record, or "
               + "add getters") + BY_REFERENCE);
@@ -153,7 +198,10 @@ final class BeanConversion implements Conversion {
   }
 
   private static String whyNotMade(BeanDescription written) {
-    if (written.getType().isAbstract()) {
+    if (written.getType().isAbstract() && KotlinClasses.isOne(written.getBeanClass())) {
+      return "its class file lists no subclasses; make it sealed and compile with jvmTarget 17 or later, or add "
+          + "@JsonTypeInfo" + BY_REFERENCE;
+    } else if (written.getType().isAbstract()) {
       return "it is abstract; declare a concrete class or a sealed interface of records, or add @JsonTypeInfo"
           + BY_REFERENCE;
     } else if (written.isNonStaticInnerClass()) {
@@ -191,9 +239,19 @@ final class BeanConversion implements Conversion {
   }
 
   private Object read(Value value) {
+    return ObjectIds.occurIn(type.getRawClass()) ? ObjectIds.read(chosen -> read(chosen.readerFor(type), value))
+        : read(mapper.readerFor(type), value);
+  }
+
+  /** Sets these properties of a bean that exists. */
+  Object update(Object bean, Value properties) {
+    return read(mapper.readerFor(type).withValueToUpdate(bean), properties);
+  }
+
+  private Object read(ObjectReader reader, Value value) {
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       BeanProperties.write(tokens, BeanReading.withOneSpelling(type.getRawClass(), value));
-      return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
+      return reader.readValue(tokens.asParserOnFirstToken());
     } catch (IOException e) {
       String fields = !(e instanceof JsonMappingException located) ? "" : located.getPath().stream()
           .map(step -> step.getFieldName() != null ? step.getFieldName() : Integer.toString(step.getIndex()))
@@ -208,16 +266,35 @@ final class BeanConversion implements Conversion {
     if (object == null) {
       return Value.none();
     }
-    Value value = write(object);
-    if (isWatched) {
-      CopyWatch.written(object, value, type, this);
+    Object bean = LazyEntities.unwrap(object);
+    Value value = ObjectIds.occurIn(bean.getClass()) ? ObjectIds.write(bean, chosen -> write(chosen, bean))
+        : write(mapper, bean);
+    if (isWatched && !LazyEntities.isProxy(bean.getClass())) {
+      CopyWatch.written(bean, type.getRawClass());
     }
     return value;
   }
 
-  Value write(Object object) {
-    try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
-      (type.isRecordType() ? mapper.writerFor(type) : mapper.writer()).writeValue(tokens, object);
+  private Value write(ObjectMapper chosen, Object object) {
+    try (TokenBuffer tokens = new TokenBuffer(chosen, false)) {
+      (type.isRecordType() ? chosen.writerFor(type) : chosen.writer()).writeValue(tokens, object);
+      return valueAt(tokens.asParserOnFirstToken());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(BeanProperties.message(e), e);
+    }
+  }
+
+  /** Writes a bean as the annotations of the property around it say. */
+  static Value writeAt(BeanProperty property, JavaType type, Object bean) {
+    SerializerProvider provider = MAPPER.getSerializerProviderInstance();
+    try (TokenBuffer tokens = new TokenBuffer(MAPPER, false)) {
+      JsonSerializer<Object> writer = provider.findValueSerializer(type, property);
+      TypeSerializer types = provider.findTypeSerializer(type);
+      if (types == null) {
+        writer.serialize(bean, tokens, provider);
+      } else {
+        writer.serializeWithType(bean, tokens, provider, types);
+      }
       return valueAt(tokens.asParserOnFirstToken());
     } catch (IOException e) {
       throw new IllegalArgumentException(BeanProperties.message(e), e);
@@ -225,11 +302,12 @@ final class BeanConversion implements Conversion {
   }
 
   /** Most properties are in the buffer as values already, so a Java map in between would only cost time. */
-  private Value valueAt(JsonParser in) throws IOException {
+  private static Value valueAt(JsonParser in) throws IOException {
     if (in.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT) || in.hasToken(JsonToken.VALUE_NULL)) {
-      return JavaValues.toValue(in.getEmbeddedObject());
+      Object embedded = in.getEmbeddedObject();
+      return JavaValues.toValue(embedded instanceof RawValue raw ? raw.rawValue() : embedded);
     } else if (!in.hasToken(JsonToken.START_OBJECT)) {
-      return JavaValues.toValue(mapper.readValue(in, Object.class));
+      return JavaValues.toValue(MAPPER.readValue(in, Object.class));
     }
     Map<Value, Value> entries = new LinkedHashMap<>();
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {

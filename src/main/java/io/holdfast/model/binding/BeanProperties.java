@@ -1,27 +1,31 @@
 package io.holdfast.model.binding;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import com.fasterxml.jackson.databind.util.Converter;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.reference.RemoteTypes;
@@ -35,6 +39,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Has Jackson convert the values of a class's properties as {@link Conversions} does, so that a date is the same value
@@ -44,18 +49,25 @@ final class BeanProperties extends NopAnnotationIntrospector {
   private static final long serialVersionUID = 1;
 
   private final boolean formatsTimes; // Jackson does so only with a module that it does not come with
+  private final transient Predicate<JavaType> isLeftToJackson;
 
-  private BeanProperties(ObjectMapper mapper) {
+  private BeanProperties(ObjectMapper mapper, Predicate<JavaType> isLeftToJackson) {
+    this.isLeftToJackson = isLeftToJackson;
     formatsTimes = !mapper.getRegisteredModuleIds().contains("jackson-datatype-jsr310");
   }
 
   static ObjectMapper mapper() {
+    return mapper(any -> false);
+  }
+
+  static ObjectMapper mapper(Predicate<JavaType> isLeftToJackson) {
     // A class may gain a property in one process before another: what it does not know is not an error.
     ObjectMapper mapper = JsonMapper.builder().findAndAddModules()
+        .addModule(new SimpleModule().setSerializerModifier(new LazyEntities()))
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
     return mapper.setAnnotationIntrospector(
         AnnotationIntrospector.pair(mapper.getSerializationConfig().getAnnotationIntrospector(),
-            new BeanProperties(mapper)));
+            new BeanProperties(mapper, isLeftToJackson)));
   }
 
   static boolean isOurs(Annotated property) {
@@ -63,13 +75,61 @@ final class BeanProperties extends NopAnnotationIntrospector {
         && !property.hasAnnotation(JsonTypeInfo.class) && !property.hasAnnotation(JsonUnwrapped.class);
   }
 
+  /** The type of the items, if it is a container. */
+  static JavaType innermost(JavaType type) {
+    return type.isContainerType() ? innermost(type.getContentType()) : type;
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the property can never be a value. */
+  static void requireValue(BeanPropertyDefinition property, Conversions parts, boolean reads) {
+    AnnotatedMember getter = property.getAccessor();
+    JavaType declared = property.getPrimaryType();
+    JavaType named = reads ? BeanReading.readAs(getter, declared) : declared;
+    if (named.equals(declared)) {
+      parts.of(declared);
+    } else if (parts.orNull(() -> parts.of(declared)) == null) {
+      parts.noteNewerKind();
+      parts.of(named);
+    }
+    if (HiddenProperties.of(getter, declared) != null) {
+      parts.noteSecondForm();
+    }
+    JsonSerialize mark = getter.getAnnotation(JsonSerialize.class);
+    JsonDeserialize reader = getter.getAnnotation(JsonDeserialize.class);
+    if (mark != null && (mark.contentUsing() != JsonSerializer.None.class
+        || mark.keyUsing() != JsonSerializer.None.class || mark.contentConverter() != Converter.None.class)
+        || reader != null && reader.converter() != undoingConverter(getter)) {
+      // Stored values do not show whether these were applied to them.
+      OneWarning.log(BeanProperties.class, "On " + getter.getFullName() + ", a serializer for items or keys has no "
+          + "effect, nor has a converter that only reads. Convert the whole property with 'using'.");
+    }
+  }
+
   @Override
   public Object findSerializer(Annotated property) {
-    Conversion conversion = conversion(property, property.getType(), Conversions.TypeUse.PLAIN_RESULT);
-    if (conversion != null && property instanceof AnnotatedMember member && member.getDeclaringClass().isRecord()) {
+    if (!(property instanceof AnnotatedMember member)) {
+      return null;
+    }
+    JsonSerialize mark = property.getAnnotation(JsonSerialize.class);
+    JavaType type = mark == null ? property.getType() : converted(property.getType(), mark.converter(), 1);
+    JavaType named = BeanReading.readAs(property, type);
+    // An object of the subclass that is read loses nothing, so CopyWatch must not compare it with the declared class.
+    boolean isSubclass = !innermost(named).equals(innermost(type)) && !innermost(type).isAbstract();
+    Conversion conversion = conversion(property, isSubclass ? TypeFactory.unknownType() : type,
+        Conversions.TypeUse.PLAIN_RESULT);
+    if (conversion != null && member.getDeclaringClass().isRecord() && HiddenProperties.of(member, type) == null
+        && type.equals(property.getType())) {
       conversion = readableOr(conversion, property);
     }
-    return conversion == null ? null : new PropertyWriter(conversion);
+    JsonAnyGetter any = property.getAnnotation(JsonAnyGetter.class);
+    return conversion == null ? null : new PropertyWriter(conversion, any != null && any.enabled());
+  }
+
+  /** Returns what a converter takes (0) or gives (1), or the declared type if there is no converter. */
+  private static JavaType converted(JavaType declared, Class<?> converter, int side) {
+    JavaType[] sides = TypeFactory.defaultInstance().constructType(converter).findTypeParameters(Converter.class);
+    return converter == Converter.None.class || sides.length < 2 || sides[side].isJavaLangObject() ? declared
+        : sides[side];
   }
 
   /** A component is written as in a record without annotations: an interface then says which class it holds. */
@@ -84,16 +144,55 @@ final class BeanProperties extends NopAnnotationIntrospector {
 
   @Override
   public Object findDeserializer(Annotated property) {
-    JavaType type = property instanceof AnnotatedMethod setter && setter.getParameterCount() == 1
-        ? setter.getParameterType(0) : property.getType();
-    Conversion conversion = conversion(property, type, Conversions.TypeUse.ANY);
-    return conversion == null ? null : new PropertyReader(type, conversion);
+    if (!(property instanceof AnnotatedMember member)) {
+      return null;
+    }
+    JavaType type = typeToRead(member);
+    Class<?> undoing = undoingConverter(member);
+    Conversion conversion = conversion(property, converted(type, undoing, 0), Conversions.TypeUse.ANY);
+    if (conversion == null) {
+      return null;
+    }
+    return new PropertyReader(type, undoing == Converter.None.class ? conversion : followedBy(undoing, conversion));
+  }
+
+  /** A reader's converter applies only if the writer has one, too. Otherwise it would change stored values. */
+  private static Class<?> undoingConverter(Annotated property) {
+    JsonSerialize writer = property.getAnnotation(JsonSerialize.class);
+    JsonDeserialize reader = property.getAnnotation(JsonDeserialize.class);
+    return writer == null || reader == null || writer.converter() == Converter.None.class ? Converter.None.class
+        : reader.converter();
+  }
+
+  @SuppressWarnings("unchecked") // the conversion gives what the converter takes
+  private static Conversion followedBy(Class<?> converter, Conversion first) {
+    Converter<Object, Object> second = (Converter<Object, Object>) ClassUtil.createInstance(converter, true);
+    return Conversion.of(first.expects(), value -> value == NoneValue.NONE ? null : second.convert(first.toJava(value)),
+        JavaValues::toValue);
+  }
+
+  private static JavaType typeToRead(AnnotatedMember property) {
+    JsonAnySetter any = property.getAnnotation(JsonAnySetter.class);
+    JavaType declared = property.getType();
+    if (property instanceof AnnotatedMethod setter && setter.getParameterCount() > 0) {
+      declared = setter.getParameterType(setter.getParameterCount() - 1);
+    } else if (any != null && any.enabled() && declared.isMapLikeType() && !(property instanceof AnnotatedMethod)) {
+      declared = declared.getContentType();
+    }
+    JavaType named = BeanReading.readAs(property, declared);
+    Conversions trial = new Conversions(Conversions.TypeUse.ANY);
+    return named.equals(declared) || trial.orNull(() -> trial.of(named)) == null ? declared : named;
   }
 
   /** Null if the property is left to Jackson. */
   private Conversion conversion(Annotated property, JavaType type, Conversions.TypeUse use) {
     if (isOurs(property)) {
-      return new Conversions(use, each -> use == Conversions.TypeUse.ANY && RemoteTypes.isRemote(each)).of(type);
+      if (isLeftToJackson.test(type)) {
+        return null;
+      }
+      Conversions parts = new Conversions(use, each -> use == Conversions.TypeUse.ANY && RemoteTypes.isRemote(each));
+      HiddenProperties hidden = HiddenProperties.of((AnnotatedMember) property, type);
+      return hidden == null ? parts.of(type) : hidden.in(type, parts);
     }
     return formatsTimes && property instanceof AnnotatedMember && property.hasAnnotation(JsonFormat.class)
         && type.getRawClass().getPackageName().equals("java.time")
@@ -103,14 +202,24 @@ final class BeanProperties extends NopAnnotationIntrospector {
 
   private static final class PropertyWriter extends JsonSerializer<Object> {
     private final Conversion conversion;
+    private final boolean isAnyGetter;
 
-    PropertyWriter(Conversion conversion) {
+    PropertyWriter(Conversion conversion, boolean isAnyGetter) {
+      this.isAnyGetter = isAnyGetter;
       this.conversion = conversion;
     }
 
     @Override
     public void serialize(Object object, JsonGenerator out, SerializerProvider provider) throws IOException {
-      out.writeEmbeddedObject(conversion.toValue(object));
+      Value value = conversion.toValue(object);
+      if (isAnyGetter && value instanceof DictValue dict) {
+        for (Map.Entry<Value, Value> entry : dict.entries().entrySet()) {
+          out.writeFieldName(String.valueOf(JavaValues.toJava(entry.getKey())));
+          out.writeEmbeddedObject(entry.getValue());
+        }
+      } else {
+        out.writeEmbeddedObject(value);
+      }
     }
 
     /** The conversion names the class itself. */
@@ -118,38 +227,6 @@ final class BeanProperties extends NopAnnotationIntrospector {
     public void serializeWithType(Object object, JsonGenerator out, SerializerProvider provider, TypeSerializer types)
         throws IOException {
       serialize(object, out, provider);
-    }
-  }
-
-  private static final class PropertyReader extends JsonDeserializer<Object> {
-    private final JavaType type;
-    private final Conversion conversion;
-
-    PropertyReader(JavaType type, Conversion conversion) {
-      this.type = type;
-      this.conversion = conversion;
-    }
-
-    @Override
-    public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-      Value value = JavaValues.toValue(context.readValue(in, Object.class));
-      try {
-        return conversion.toJava(value);
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException("takes " + conversion.expects() + ", " + e.getMessage(), e);
-      }
-    }
-
-    @Override
-    public Object deserializeWithType(JsonParser in, DeserializationContext context, TypeDeserializer types)
-        throws IOException {
-      return deserialize(in, context);
-    }
-
-    /** For a property that is null or missing. */
-    @Override
-    public Object getNullValue(DeserializationContext context) {
-      return type.isPrimitive() ? ClassUtil.defaultValue(type.getRawClass()) : conversion.toJava(NoneValue.NONE);
     }
   }
 

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
@@ -20,6 +24,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
@@ -35,16 +40,22 @@ import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.nio.Buffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EventListener;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -96,8 +107,16 @@ final class BeanReading extends NopAnnotationIntrospector {
         BeanConstructor found = constructorOf(bean.getBeanClass());
         if (found != null && found.isAssumed() && builder.getValueInstantiator().canCreateFromObjectWith()) {
           builder.setValueInstantiator(new VerifyingInstantiator(config, builder, found));
+        } else if (KotlinClasses.isObject(bean.getBeanClass())) {
+          builder.setValueInstantiator(KotlinClasses.instantiator(builder.getValueInstantiator()));
         }
         return builder;
+      }
+
+      @Override
+      public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
+          JsonDeserializer<?> usual) {
+        return ObjectIds.readingIds(bean.getBeanClass(), usual);
       }
     }));
     AnnotationIntrospector usual = mapper.getSerializationConfig().getAnnotationIntrospector();
@@ -142,6 +161,61 @@ final class BeanReading extends NopAnnotationIntrospector {
         .filter(field -> !field.isWritten() && !field.isMarked() && holdsContents(field.field().getType()))
         .filter(field -> properties.stream().noneMatch(property -> property.mayShow(field.field())))
         .findFirst().orElse(null);
+  }
+
+  /** Returns the fields that no property brings back, except those that are left out on purpose. */
+  static List<OneField> unrestoredFields(Class<?> type) {
+    JavaType bean = BeanConversion.MAPPER.constructType(type);
+    BeanDescription written = BeanConversion.MAPPER.getSerializationConfig().introspect(bean);
+    if (written.findJsonValueAccessor() != null || written.getClassInfo().hasAnnotation(JsonSerialize.class)
+        || written.getClassInfo().hasAnnotation(JsonIncludeProperties.class)) {
+      return List.of();
+    }
+    Set<String> read = namesThatAreRead(bean);
+    List<OneField> left = new ArrayList<>(ClassFields.of(type));
+    left.removeIf(each -> each.isWritten() || each.isMarked() || isAnnotated(each.field())
+        || each.field().getType().isAnnotationPresent(JsonIgnoreType.class)
+        || written.findAnyGetter() != null && Map.class.isAssignableFrom(each.field().getType()));
+    for (WrittenProperty property : WrittenProperty.allOf(written)) {
+      if (property.field() != null || read.contains(property.name()) || holdsContents(property.type())) {
+        // Each accounts for one field, preferably one that has its name after a prefix.
+        String name = property.javaName().toLowerCase(Locale.ROOT);
+        left.stream().filter(each -> property.mayShow(each.field()))
+            .max(Comparator.comparing(each -> each.field().getName().toLowerCase(Locale.ROOT).contains(name)))
+            .ifPresent(left::remove);
+      }
+    }
+    return left;
+  }
+
+  static Set<String> namesThatAreRead(JavaType bean) {
+    return BeanConversion.MAPPER.getDeserializationConfig().introspect(bean).findProperties().stream()
+        .filter(BeanPropertyDefinition::couldDeserialize).map(BeanPropertyDefinition::getName)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns true if an annotation may have a value read as a subclass of this class. */
+  static boolean choosesItsClass(JavaType type) {
+    AnnotatedClass marks = UNAIDED.getDeserializationConfig().introspectClassAnnotations(type).getClassInfo();
+    JsonDeserialize reader = marks.getAnnotation(JsonDeserialize.class);
+    return marks.hasAnnotation(JsonTypeInfo.class) || reader != null && reader.builder() == Void.class
+        || !readAs(marks, type).equals(type)
+        || marks.getFactoryMethods().stream().anyMatch(each -> each.hasAnnotation(JsonCreator.class));
+  }
+
+  /** Returns the type that an annotation such as {@code @JsonDeserializeAs} names, or else the declared type. */
+  static JavaType readAs(Annotated marked, JavaType declared) {
+    DeserializationConfig config = UNAIDED.getDeserializationConfig();
+    try {
+      JavaType named = config.getAnnotationIntrospector().refineDeserializationType(config, marked, declared);
+      // Jackson changes the type of the items, but not the type arguments, which conversions go by.
+      JavaType[] parts = Stream.of(named.getKeyType(), named.getContentType()).filter(Objects::nonNull)
+          .toArray(JavaType[]::new);
+      return named == declared || parts.length == 0 || named.getRawClass().getTypeParameters().length != parts.length
+          ? named : config.getTypeFactory().constructParametricType(named.getRawClass(), parts);
+    } catch (JsonMappingException unrelated) { // Jackson reports it if it matters
+      return declared;
+    }
   }
 
   private static boolean holdsContents(Class<?> type) {

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -42,14 +43,18 @@ final class CollectionConversions {
   private CollectionConversions() {
   }
 
-  /** @param reads whether such collections are made of values, too */
-  static Conversion collection(JavaType declared, Conversion item, boolean reads) {
+  /**
+   * @param reads whether such collections are made of values, too
+   * @param watch gets each collection that is written
+   */
+  static Conversion collection(JavaType declared, Conversion item, boolean reads, Consumer<Object> watch) {
     Class<?> type = declared.getRawClass();
     if (type == Iterable.class) { // that a value cannot be iterated is found by doing it: the operation says what then
       return Conversion.of("a list, tuple, set, dict (its keys), text (its characters) or bytes",
           value -> (Iterable<Object>) () -> Iteration.of(value).stream().map(item::toJava).iterator(),
           objects -> list((Iterable<?>) objects, item));
     }
+    boolean isSet = Set.class.isAssignableFrom(type);
     Supplier<Object> empty = reads ? emptyOf(declared, COLLECTIONS) : null;
     return Conversion.of("a list, each item " + item.expects(), value -> {
       Collection<Value> items = Conversion.items(value);
@@ -60,8 +65,10 @@ final class CollectionConversions {
         made.add(Conversion.item(item, each, index++));
       }
       return SortedParts.restore(value, made, type);
-    }, Set.class.isAssignableFrom(type) ? objects -> SortedParts.note(objects, set((Set<?>) objects, item))
-        : objects -> list((Iterable<?>) objects, item));
+    }, objects -> {
+      watch.accept(objects);
+      return isSet ? SortedParts.note(objects, set((Set<?>) objects, item)) : list((Iterable<?>) objects, item);
+    });
   }
 
   private static Object entry(String what, Conversion part, Value value, Value key) {
@@ -99,8 +106,10 @@ final class CollectionConversions {
   /**
    * @param reads whether such maps are made of values, too
    * @param refusesRepeats whether a dict is refused if two of its keys mean the same, as 7 and its text do
+   * @param watch gets each map that is written
    */
-  static Conversion map(JavaType declared, Conversion key, Conversion item, boolean reads, boolean refusesRepeats) {
+  static Conversion map(JavaType declared, Conversion key, Conversion item, boolean reads, boolean refusesRepeats,
+      Consumer<Object> watch) {
     Class<?> type = declared.getRawClass();
     Supplier<Object> empty = reads ? emptyOf(declared, MAPS) : null;
     return Conversion.of("a dict", value -> {
@@ -115,7 +124,10 @@ final class CollectionConversions {
         made.put(read, entry("value", item, v, k));
       });
       return SortedParts.restore(value, made, type);
-    }, map -> dict((Map<?, ?>) map, key, (name, object) -> item.toValue(object)));
+    }, map -> {
+      watch.accept(map);
+      return dict((Map<?, ?>) map, key, (name, object) -> item.toValue(object));
+    });
   }
 
   /** The same for a map in a state: each item may take over what was under its key. */

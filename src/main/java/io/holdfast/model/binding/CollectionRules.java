@@ -1,6 +1,10 @@
 package io.holdfast.model.binding;
 
+import io.holdfast.model.reference.RemoteTypes;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.AbstractCollection;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,20 +19,30 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.stream.Stream;
 
 /** What a collection or a map has besides its items, such as a comparator. No value holds that. */
 final class CollectionRules {
   private static final ClassValue<Boolean> EVICTS = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> type) {
-      return !ClassFields.isOfJava(type) && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
+      return !RemoteTypes.isOfJdk(type) && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
           .anyMatch(method -> method.getName().equals("removeEldestEntry")));
+    }
+  };
+  private static final ClassValue<Field[]> FIELDS = new ClassValue<>() {
+    @Override
+    protected Field[] computeValue(Class<?> type) {
+      return Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
+          .flatMap(each -> Stream.of(each.getDeclaredFields()))
+          .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible())
+          .toArray(Field[]::new);
     }
   };
   private static final ClassValue<Boolean> USUAL = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> type) {
-      return ClassFields.isOfJava(type) && (List.class.isAssignableFrom(type) || type == HashMap.class
+      return RemoteTypes.isOfJdk(type) && (List.class.isAssignableFrom(type) || type == HashMap.class
           || type == Map.of().getClass() || type == Map.of(1, 1).getClass());
     }
   };
@@ -46,7 +60,8 @@ final class CollectionRules {
     if (original instanceof LinkedHashMap<?, ?> map) {
       return isInAccessOrder(map) && !(copy instanceof LinkedHashMap<?, ?> other && isInAccessOrder(other))
           ? "its access order" : lostWithClass(original, copy);
-    } else if (!isSame(comparator(original), comparator(copy)) && !SortedParts.hadComparator(copy)) {
+    } else if (!isSame(SortedParts.comparatorOf(original), SortedParts.comparatorOf(copy))
+        && !SortedParts.hadComparator(copy)) {
       return "its comparator";
     } else if (isByPriority(original) && !isByPriority(copy)) {
       return "its order by priority";
@@ -68,16 +83,26 @@ final class CollectionRules {
   /** Returns true for a user's subclass of a finished collection: its fields are no storage of the items. */
   static boolean isExtended(Class<?> type) {
     Class<?> base = type;
-    while (!ClassFields.isOfJava(base)) {
+    while (!RemoteTypes.isOfJdk(base)) {
       base = base.getSuperclass();
     }
-    return base != type && base != Object.class && type != UpgradeParts.class
+    return base != type && base != Object.class && !isOurs(type)
         && !Modifier.isAbstract(base.getModifiers());
+  }
+
+  private static boolean isOurs(Class<?> type) {
+    return type.getPackage() == CollectionRules.class.getPackage();
+  }
+
+  /** Returns the fields that a user's class adds to a collection or map of the JDK, whether abstract or finished. */
+  static Stream<Field> addedFields(Class<?> type) {
+    boolean hasBase = AbstractCollection.class.isAssignableFrom(type) || AbstractMap.class.isAssignableFrom(type);
+    return isExtended(type) || hasBase && !isOurs(type) ? Stream.of(FIELDS.get(type)) : Stream.empty();
   }
 
   private static String lostWithClass(Object original, Object copy) {
     Class<?> type = original.getClass();
-    return type != copy.getClass() && isExtended(type) && (EVICTS.get(type) || !ClassFields.of(type).isEmpty())
+    return type != copy.getClass() && isExtended(type) && (EVICTS.get(type) || FIELDS.get(type).length > 0)
         ? "what " + type.getName() + " adds to its base class" : null;
   }
 
@@ -88,14 +113,6 @@ final class CollectionRules {
   private static int room(Object items) {
     return items instanceof BlockingQueue<?> queue && !isByPriority(queue)
         ? queue.remainingCapacity() + queue.size() : Integer.MAX_VALUE;
-  }
-
-  static Comparator<?> comparator(Object items) {
-    Comparator<?> order = items instanceof SortedSet<?> set ? set.comparator()
-        : items instanceof SortedMap<?, ?> map ? map.comparator()
-        : items instanceof PriorityQueue<?> queue ? queue.comparator()
-        : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
-    return order == Comparator.naturalOrder() ? null : order;
   }
 
   /** Comparators seldom have equals(), and a constructor makes a new one each time. */

@@ -5,6 +5,7 @@ import io.holdfast.value.Value;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -62,11 +63,16 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     return isConverting() && CURRENT.get().keepsHidden();
   }
 
-  static Object read(AnnotatedRecord type, Value stored) {
+  /** Notes that the container has a property which an annotation hides. */
+  static void foundHiddenPart() {
+    WITH_HIDDEN_PARTS.put(CURRENT.get().container(), true);
+  }
+
+  static Object read(Conversion type, Value stored, boolean mayBePlain) {
     ContainerUse use = CURRENT.get();
     return with(null, () -> {
       Object record = type.toJava(stored);
-      if (record != null && (stored instanceof TupleValue || type.mayBePlain(stored))) {
+      if (record != null && (stored instanceof TupleValue || mayBePlain)) {
         Value annotated = RecordForm.ANNOTATED.attempt(() -> type.toValue(record));
         Value plain = stored.equals(annotated) ? null : RecordForm.PLAIN.attempt(() -> type.toValue(record));
         if (stored.equals(plain)) {
@@ -80,7 +86,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     });
   }
 
-  static Value write(AnnotatedRecord type, Object record) {
+  static Value write(Conversion type, Object record, Consumer<Object> warnOfHiddenPart) {
     ContainerUse use = CURRENT.get();
     return with(null, () -> {
       if (use.compares() && READ_AS_PLAIN.contains(record)) {
@@ -94,7 +100,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
       }
       if (!use.compares()) {
         READ_AS_PLAIN.remove(record);
-        type.warnOfHiddenPart(record);
+        warnOfHiddenPart.accept(record);
       }
       return type.toValue(record);
     });

@@ -26,7 +26,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -74,6 +76,9 @@ public final class Conversions {
   private final List<AnnotatedRecord> annotated = new ArrayList<>();
   private boolean passesValuesOn;
   private boolean hasReferences;
+  private boolean hasBeans;
+  private boolean hasSecondForm;
+  private boolean hasNewerKinds;
 
   public Conversions(TypeUse use) {
     this(use, any -> false);
@@ -139,28 +144,12 @@ public final class Conversions {
       return ErrorConversion.INSTANCE;
     }
     if (OPEN.contains(raw) || raw == Enum.class && !use.reads) {
+      hasBeans = true;
       return Conversion.of("any value", value -> raw.cast(JavaValues.toJava(value)), JavaValues::toValue);
     }
-    if (raw == Optional.class) {
-      return optional(of(type.containedTypeOrUnknown(0)));
-    }
-    if (raw.isArray()) {
-      return CollectionConversions.array(raw.getComponentType(), of(type.getContentType()));
-    }
-    if (Map.class.isAssignableFrom(raw)) {
-      JavaType[] parts = type.findTypeParameters(Map.class);
-      JavaType key = part(parts, 0);
-      Conversion keys = key(key);
-      Conversion items = of(part(parts, 1));
-      Conversion map = CollectionConversions.map(type, keys, items, use.reads,
-          isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)));
-      return isForState() ? CollectionConversions.reusingMap(map, keys, items) : map;
-    }
-    if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
-      Conversion items = of(part(type.findTypeParameters(Iterable.class), 0));
-      Conversion all = CollectionConversions.collection(type, items, use.reads);
-      return isForState() && raw != Iterable.class && !Set.class.isAssignableFrom(raw)
-          ? new ReusingList(all, raw, items) : all;
+    Conversion container = container(type, this::of);
+    if (container != null) {
+      return container;
     }
     if (PairConversion.converts(raw, use.reads)) {
       JavaType[] parts = type.findTypeParameters(Map.Entry.class);
@@ -177,7 +166,92 @@ public final class Conversions {
       hasReferences = true;
       return new ProxyConversion(type, false, null);
     }
-    return BeanConversion.of(type, this, use.reads);
+    return bean(type);
+  }
+
+  /** Returns null unless the type is an Optional, an array, a map or a collection. */
+  Conversion container(JavaType type, Function<JavaType, Conversion> contents) {
+    Class<?> raw = type.getRawClass();
+    if (raw == Optional.class) {
+      return optional(contents.apply(type.containedTypeOrUnknown(0)));
+    }
+    if (raw.isArray()) {
+      return CollectionConversions.array(raw.getComponentType(), contents.apply(type.getContentType()));
+    }
+    if (Map.class.isAssignableFrom(raw)) {
+      JavaType[] parts = type.findTypeParameters(Map.class);
+      JavaType key = part(parts, 0);
+      Conversion keys = key(key);
+      Conversion items = contents.apply(part(parts, 1));
+      Conversion map = CollectionConversions.map(type, keys, items, use.reads,
+          isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)),
+          CopyWatch::writtenItems);
+      return isForState() ? CollectionConversions.reusingMap(map, keys, items) : map;
+    }
+    if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
+      Conversion items = contents.apply(part(type.findTypeParameters(Iterable.class), 0));
+      Conversion all = CollectionConversions.collection(type, items, use.reads, CopyWatch::writtenItems);
+      return isForState() && raw != Iterable.class && !Set.class.isAssignableFrom(raw)
+          ? new ReusingList(all, raw, items) : all;
+    }
+    return null;
+  }
+
+  private Conversion bean(JavaType type) {
+    hasBeans = true;
+    Supplier<Conversion> usual = () -> BeanConversion.of(type, this, use.reads);
+    if (DataObjectConversion.isOne(type.getRawClass())) {
+      if (BeanConversion.isOfVertx(type.getRawClass()) || orNull(usual) == null) {
+        noteNewerKind();
+      } else {
+        noteSecondForm();
+      }
+      return new DataObjectConversion(type);
+    } else if (!SealedConversion.isOfKotlin(type)) {
+      return usual.get();
+    } else if (use.reads) {
+      noteNewerKind();
+      return new SealedConversion(type, this);
+    }
+    boolean before = hasNewerKinds; // any abstract type can be a result
+    Conversion tagged = orNull(() -> new SealedConversion(type, this));
+    hasNewerKinds = before;
+    return tagged != null ? tagged : usual.get();
+  }
+
+  /** Returns null in place of a refusal, and still knows the types whose conversions are being made. */
+  Conversion orNull(Supplier<Conversion> attempt) {
+    Map<JavaType, Conversion> before = new HashMap<>(found);
+    try {
+      return attempt.get();
+    } catch (IllegalArgumentException refused) {
+      found.clear();
+      found.putAll(before);
+      return null;
+    }
+  }
+
+  void noteNewerKind() {
+    hasNewerKinds = true;
+  }
+
+  /** Returns true if version 0.7 refused one of the types so far. That decides whether a plain class is simple. */
+  public boolean hasNewerKinds() {
+    return hasNewerKinds;
+  }
+
+  void noteSecondForm() {
+    hasSecondForm = true;
+  }
+
+  /** Returns true if one of the types so far is written differently in the plain {@link RecordForm}. */
+  public boolean hasTwoForms() {
+    return hasSecondForm || !annotated.isEmpty();
+  }
+
+  /** Returns true if one of the types so far can hold an object of a user's class that is no record. */
+  public boolean hasBeans() {
+    return hasBeans;
   }
 
   /** Returns true if one of the types so far can hold a proxy. */
@@ -219,11 +293,18 @@ public final class Conversions {
     }
   }
 
+  /** Returns true if Jackson writes the objects of this class property by property. */
+  boolean isBean(JavaType type) {
+    Conversion conversion = of(type);
+    return (conversion instanceof ReferenceConversion reference ? reference.made : conversion)
+        instanceof BeanConversion;
+  }
+
   private Conversion key(JavaType type) {
     Conversion key = of(type);
     if (Map.class.isAssignableFrom(type.getRawClass()) || type.getRawClass() == JsonObject.class
-        || key instanceof BeanConversion
-        || key instanceof ReferenceConversion reference && reference.made instanceof BeanConversion) {
+        || isBean(type) || !type.isEnumType() && DataObjectConversion.isOne(type.getRawClass())
+        || use.reads && !SealedConversion.isOne(type.getRawClass()) && SealedConversion.isOfKotlin(type)) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be the key of a map, because it "
           + "is a dict as a value; use text, a number or a record as the key");
     }

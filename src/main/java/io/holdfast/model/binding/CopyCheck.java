@@ -67,13 +67,6 @@ public final class CopyCheck {
     return check;
   }
 
-  /** Compares only these fields of two objects of one class. Throws what the user's code throws. */
-  static CopyCheck inFields(Object original, Object copy, List<OneField> fields) {
-    CopyCheck check = new CopyCheck(null, false);
-    check.compareFields(original, copy, fields);
-    return check;
-  }
-
   /** Returns true if the two differ at most in the rules of their collections, as a defensive copy may. */
   static boolean hasSameData(Object original, Object copy) {
     return new CopyCheck(null, false).trial(original, copy).found.stream()
@@ -193,6 +186,8 @@ public final class CopyCheck {
     if (isWhole(was) && isWhole(is) && ((Number) was).longValue() == ((Number) is).longValue()
         || was instanceof Float number && is.equals(number.doubleValue())) {
       widens = true;
+    } else if (LazyEntities.unwrap(was) != was) {
+      compare(LazyEntities.unwrap(was), is, where);
     } else {
       Kind kind = is.getClass().isInstance(was) ? Kind.SUBCLASS : Kind.DATA;
       add(kind, where, "holds a " + was.getClass().getName() + ", which would come back as a "
@@ -281,11 +276,7 @@ public final class CopyCheck {
   // ---------------------------------------------------------------- fields
 
   private void compareFields(Object was, Object is) {
-    compareFields(was, is, ClassFields.of(was.getClass()));
-  }
-
-  private void compareFields(Object was, Object is, List<OneField> fields) {
-    for (OneField field : fields) {
+    for (OneField field : ClassFields.of(was.getClass())) {
       Object part = field.of(was);
       if (field.isWritten()) {
         if (part != null || field.of(is) == null || !readsAsCopy(field, was, is)) {
@@ -308,7 +299,7 @@ public final class CopyCheck {
   }
 
   /** An object of a library, such as a mapper or a logger, has caches of its own. */
-  private static boolean isTool(OneField field, Object was, Object is) {
+  static boolean isTool(OneField field, Object was, Object is) {
     if (was == null || is == null || was.getClass() != is.getClass() || was instanceof Map || was instanceof Iterable) {
       return false;
     }

@@ -1,29 +1,28 @@
 package io.holdfast.model.binding;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields.OneField;
-import io.holdfast.model.binding.CopyCheck.Kind;
-import io.holdfast.model.binding.CopyCheck.Loss;
-import io.holdfast.value.Value;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warns once if the objects of a class lose data when they are read as their declared class. Thread-safe.
  *
- * <p>A trial reads a copy and gives it to {@link CopyCheck}, which is too slow to do for each object. So a class that
- * writes all its fields has at most one trial. Any other class has one whenever its unwritten fields hold something
- * new, and ever more rarely after the first few.
+ * <p>It only reads fields. A trial copy would know more, but a constructor may have effects, such as drawing a number.
  */
 final class CopyWatch {
   private static final Logger log = LoggerFactory.getLogger(CopyWatch.class);
-  private static final int FIRST_TRIALS = 32;
-  private static final int SAMPLED_ITEMS = 2;
   /** By the class of the object, and then by the declared class. */
   private static final ClassValue<Map<Class<?>, CopyWatch>> WATCHES = new ClassValue<>() {
     @Override
@@ -31,108 +30,126 @@ final class CopyWatch {
       return new ConcurrentHashMap<>();
     }
   };
-  private static final ClassValue<AtomicBoolean> IS_READ = new ClassValue<>() {
-    @Override
-    protected AtomicBoolean computeValue(Class<?> type) {
-      return new AtomicBoolean();
-    }
-  };
 
   private final Class<?> type;
-  private final List<OneField> unwritten;
-  private final AtomicBoolean isOver;
-  // Threads race for these two, which at worst adds or postpones a trial.
-  private long occasions;
-  private int lastSample;
+  private final AtomicBoolean isOver = new AtomicBoolean();
+  private List<OneField> unsent = List.of();
 
   private CopyWatch(Class<?> type, Class<?> declared) {
     this.type = type;
-    unwritten = unwrittenFields(type);
-    isOver = new AtomicBoolean(type == declared && unwritten.isEmpty() && BeanReading.constructorOf(type) == null);
+    try {
+      if (isContainer()) {
+        unsent = besideItems(type);
+      } else if (BeanReading.mayBeData(declared)) {
+        inspect(declared);
+      }
+    } catch (RuntimeException | LinkageError namesMissingClass) { // such as one of an optional library
+      isOver.set(true);
+    }
   }
 
-  private static List<OneField> unwrittenFields(Class<?> type) {
-    try {
-      return ClassFields.of(type).stream().filter(field -> !field.isWritten() && !field.isMarked()).toList();
-    } catch (LinkageError namesMissingClass) { // such as one of an optional library
-      return List.of();
+  /** Looks at a collection or map that is being sent. Only its items arrive, whichever class is declared. */
+  static void writtenItems(Object container) {
+    written(container, Object.class);
+  }
+
+  /** Looks at a bean that is being sent. */
+  static void written(Object object, Class<?> declared) {
+    Class<?> type = object.getClass();
+    if (type.getClassLoader() == null) {
+      return;
     }
+    Map<Class<?>, CopyWatch> watches = WATCHES.get(type);
+    CopyWatch watch = watches.get(declared);
+    if (watch != null && (watch.unsent.isEmpty() || watch.isOver.get()) || HiddenProperties.isStoring()) {
+      return; // a state has a stricter check of its own
+    }
+    (watch != null ? watch : watches.computeIfAbsent(declared, same -> new CopyWatch(type, declared))).check(object);
+  }
+
+  private boolean isContainer() {
+    return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
   }
 
   /**
-   * Starts to watch a class that this process may read. A trial calls a constructor, which a program does not expect
-   * for a class that it only writes.
+   * A class that stores its items itself needs fields for that, so only the scalars that its getters show count. This
+   * uses reflection alone, so that a collection never loads a mapper.
    */
-  static void start(Class<?> declared) {
-    IS_READ.get(declared).set(BeanReading.mayBeData(declared));
+  private static List<OneField> besideItems(Class<?> type) {
+    boolean isExtended = CollectionRules.isExtended(type);
+    return CollectionRules.addedFields(type).filter(field -> !Modifier.isTransient(field.getModifiers())
+            && !field.isAnnotationPresent(JsonIgnore.class) && (isExtended || isShown(field)))
+        .map(field -> new OneField(field, false, false, List.of())).toList();
   }
 
-  /** Looks at an object that has just been written. Never throws, whatever the user's class does. */
-  static void written(Object object, Value value, JavaType declared, BeanConversion conversion) {
-    if (!IS_READ.get(declared.getRawClass()).get()) {
-      return;
-    }
-    Map<Class<?>, CopyWatch> watches = WATCHES.get(object.getClass());
-    CopyWatch watch = watches.get(declared.getRawClass());
-    if (watch == null) {
-      watch = watches.computeIfAbsent(declared.getRawClass(), raw -> new CopyWatch(object.getClass(), raw));
-    }
-    try {
-      if (watch.isDue(object)) {
-        watch.warn(watch.lossOf(object, value, declared, conversion));
-      }
-    } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError fromUsersCode) {
-      watch.isOver.set(true);
-    }
+  private static boolean isShown(Field field) {
+    return ObjectContents.isScalar(field.getType()) && !field.getName().equals("size")
+        && (Modifier.isPublic(field.getModifiers()) || Stream.of(field.getDeclaringClass().getMethods())
+            .anyMatch(each -> each.getName().equalsIgnoreCase("get" + field.getName())));
   }
 
-  private boolean isDue(Object object) {
-    if (isOver.get()) {
-      return false;
-    } else if (occasions >= FIRST_TRIALS) {
-      return Long.bitCount(++occasions) == 1;
-    }
-    int sample = 0;
-    for (OneField field : unwritten) {
-      Object part = field.of(object);
-      boolean isSimple = part instanceof String || field.field().getType().isPrimitive(); // saves many tests of types
-      sample = 31 * sample + (isSimple ? part.hashCode() : ObjectContents.sample(part, SAMPLED_ITEMS));
-    }
-    if (occasions > 0 && sample == lastSample) {
-      return false;
-    }
-    lastSample = sample;
-    occasions++;
-    return true;
-  }
-
-  /** Returns what the copy lacks and what to do about it, or nothing. It never quotes data. */
-  private String lossOf(Object object, Value value, JavaType declared, BeanConversion conversion) {
-    Object copy;
-    try {
-      copy = conversion.toJava(value);
-    } catch (IllegalArgumentException unreadable) { // not a silent loss, but the writer can prevent this one
-      BeanConstructor constructor = BeanReading.constructorOf(declared.getRawClass());
-      return constructor == null || !constructor.isAssumed() ? ""
-          : "its constructor fails to restore it; " + BeanConstructor.ADVICE;
-    }
-    if (copy.getClass() != type) {
+  private void inspect(Class<?> declared) {
+    JavaType read = BeanConversion.MAPPER.constructType(declared);
+    boolean isDataObject = DataObjectConversion.isOne(declared);
+    if (type != declared && !BeanReading.choosesItsClass(read)) {
       List<OneField> added = ClassFields.of(type).stream()
-          .filter(field -> !field.isMarked() && !field.field().getDeclaringClass().isInstance(copy)).toList();
-      return added.isEmpty() && type.isAnonymousClass() ? "" : "it is read as a " + copy.getClass().getName()
-          + (added.isEmpty() ? "" : ", without the fields " + added)
-          + ". Declare the exact class, or use @JsonTypeInfo or a sealed interface of records";
+          .filter(field -> !field.isMarked() && !field.field().getDeclaringClass().isAssignableFrom(declared)).toList();
+      if (!added.isEmpty() || !type.isAnonymousClass()) {
+        warn("does", "it is read as a " + declared.getName() + (added.isEmpty() ? "" : ", without the fields " + added)
+            + ". Declare the exact class, or use @JsonTypeInfo or a sealed interface of records");
+      }
+    } else if (!isDataObject && BeanReading.hasConstructor(BeanConversion.MAPPER.constructType(type), false)) {
+      unsent = BeanReading.unrestoredFields(type).stream().filter(field -> !isDerived(field.field())).toList();
     }
-    conversion.write(copy); // its getters fill their caches, as those of the original have
-    // Without type arguments, this copy has maps where the real reader gets objects.
-    boolean isRaw = type.getTypeParameters().length > 0 && !declared.hasGenericTypes();
-    return CopyCheck.inFields(object, copy, isRaw ? unwritten : ClassFields.of(type)).losses().stream()
-        .filter(loss -> loss.kind() == Kind.DATA).map(Loss::what).distinct().collect(Collectors.joining(". "));
   }
 
-  private void warn(String loss) {
-    if (!loss.isEmpty() && isOver.compareAndSet(false, true)) {
-      log.warn("An object of {} does not come back as it was sent: {}.", type.getName(), loss);
+  /** The only constructor also makes the copy, and sets such a field again. */
+  private boolean isDerived(Field field) {
+    return Modifier.isFinal(field.getModifiers()) && type.getDeclaredConstructors().length == 1
+        && ObjectContents.isScalar(field.getType());
+  }
+
+  private void check(Object object) {
+    for (OneField field : unsent) {
+      if (holdsData(field, field.of(object))) {
+        List<OneField> lost = unsent.stream().filter(each -> holdsData(each, each.of(object))).toList();
+        warn("may", (isContainer()
+            ? "only its items are sent, without the fields " + lost + ". Put both into a record"
+            : "no property restores the fields " + lost + ". Give each a getter of its name, or use a record")
+            + "; mark a cache or a constant transient");
+        return;
+      }
+    }
+  }
+
+  /** False for an unset or empty field, and for a tool such as a lock or a logger. */
+  private static boolean holdsData(OneField field, Object part) {
+    if (part == null) {
+      return false;
+    } else if (field.field().getType().isPrimitive()) {
+      return !part.equals(ClassUtil.defaultValue(field.field().getType()));
+    }
+    Class<?> held = part.getClass();
+    if (held.isArray()) {
+      return Array.getLength(part) > 0;
+    } else if (!ClassFields.isOfJava(held)) {
+      return !held.isSynthetic() && !CopyCheck.isTool(field, part, part);
+    } else if (part instanceof Collection<?> items) {
+      return !items.isEmpty();
+    } else if (part instanceof Map<?, ?> map) {
+      return !map.isEmpty();
+    } else if (part instanceof Number number) {
+      return number.doubleValue() != 0;
+    } else if (part instanceof CharSequence text) {
+      return !text.isEmpty();
+    }
+    return ObjectContents.isHolder(part) ? ObjectContents.of(part) != null : ObjectContents.isScalar(held);
+  }
+
+  /** It never quotes data. */
+  private void warn(String certainty, String loss) {
+    if (isOver.compareAndSet(false, true)) {
+      log.warn("An object of {} {} not come back as it was sent: {}.", type.getName(), certainty, loss);
     }
   }
 }

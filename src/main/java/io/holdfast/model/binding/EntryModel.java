@@ -38,7 +38,7 @@ public final class EntryModel {
     this.type = TYPES.constructType(type);
     try {
       Conversions parts = new Conversions(Conversions.TypeUse.ANY);
-      Conversion any = parts.of(this.type);
+      Conversion any = HiddenProperties.storing(parts.of(this.type));
       parts.requireUsableAnnotations();
       conversion = parts.annotatedRecords().isEmpty() ? any : Conversion.of(any.expects(),
           value -> FORM.apply(() -> any.toJava(value)), object -> FORM.apply(() -> any.toValue(object)));

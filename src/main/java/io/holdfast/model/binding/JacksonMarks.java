@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.holdfast.model.reference.RemoteTypes;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
@@ -39,6 +40,13 @@ public final class JacksonMarks {
   /** Returns true if {@code @JsonValue} makes one value of the record. */
   public static boolean isOneValue(Class<?> record) {
     return areOn(record) && annotations(record).anyMatch(each -> each instanceof JsonValue one && one.value());
+  }
+
+  /** Returns true if a class or one of its supertypes has such an annotation. */
+  static boolean areInOrAbove(Class<?> type) {
+    return !RemoteTypes.isOfJdk(type) && (annotations(type).anyMatch(JacksonMarks::matters)
+        || Stream.of(type.getInterfaces()).anyMatch(each -> each.isAnnotationPresent(JsonTypeInfo.class))
+        || areInOrAbove(type.getSuperclass()));
   }
 
   static boolean matters(Annotation annotation) {

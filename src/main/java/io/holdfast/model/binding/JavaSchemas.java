@@ -229,7 +229,8 @@ public class JavaSchemas {
       return DictValue.of("anyOf", Value.list(recordsOf(raw)
           .map(each -> reference(TYPES.constructSpecializedType(type, each), true)).toList()));
     }
-    StoredFields fields = StoredFields.of(type);
+    DataObjectConversion data = DataObjectConversion.isOne(raw) ? new DataObjectConversion(type) : null;
+    StoredFields fields = data == null || data.hasGetters() ? StoredFields.of(type) : null;
     if (fields == null) {
       DictValue known = wrapsDecimal(type) ? with(ANY, "x-members", List.of(foreign("decimal"))) : subtypes(type);
       if (known == ANY && StoredFields.hasMarks(raw)) {
@@ -237,6 +238,8 @@ public class JavaSchemas {
             + "annotations decide its whole form; use @JsonAlias and its constructor");
       }
       return known;
+    } else if (data != null && data.needsJson()) {
+      return with(object(fields, Map.of(), raw.getName()), "additionalProperties", true);
     } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
       fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
     }
@@ -285,11 +288,11 @@ public class JavaSchemas {
     return with(ANY, "x-members", members);
   }
 
-  private static Value tagOf(Class<?> record) {
+  static Value tagOf(Class<?> record) {
     return Value.of(Names.snakeCase(record.getSimpleName()));
   }
 
-  private static Stream<Class<?>> recordsOf(Class<?> sealed) {
+  static Stream<Class<?>> recordsOf(Class<?> sealed) {
     return sealed.isRecord() ? Stream.of(sealed)
         : Arrays.stream(sealed.getPermittedSubclasses()).flatMap(JavaSchemas::recordsOf);
   }

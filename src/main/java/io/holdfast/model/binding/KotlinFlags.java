@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -61,8 +60,7 @@ final class KotlinFlags {
   }
 
   private static boolean isOfKotlin(AnnotatedMethod getter) {
-    return Arrays.stream(getter.getDeclaringClass().getDeclaredAnnotations())
-        .anyMatch(mark -> mark.annotationType().getName().equals("kotlin.Metadata"));
+    return KotlinClasses.isOne(getter.getDeclaringClass());
   }
 
   /** Then the name is the same with and without the module. The module alone also follows a parameter's name. */

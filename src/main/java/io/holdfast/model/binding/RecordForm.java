@@ -92,7 +92,7 @@ public enum RecordForm {
   }
 
   /** The same, but returns null if the conversion fails. A user's serializer may throw anything at another form. */
-  <T> T attempt(Supplier<T> conversion) {
+  public <T> T attempt(Supplier<T> conversion) {
     try {
       return apply(conversion);
     } catch (RuntimeException | StackOverflowError otherForm) { // a hidden component may contain itself

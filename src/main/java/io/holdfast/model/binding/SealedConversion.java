@@ -1,7 +1,10 @@
 package io.holdfast.model.binding;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.Names;
 import io.holdfast.value.DictValue;
@@ -16,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * A sealed interface whose classes are records: the record's dict with one more entry, {@code type}, the record's name
- * in snake case.
+ * in snake case. The classes and objects of Kotlin's sealed types have the same form.
  */
 final class SealedConversion implements Conversion {
   static final StringValue TYPE = new StringValue("type");
@@ -41,21 +44,47 @@ final class SealedConversion implements Conversion {
     return true;
   }
 
+  /** Returns true for a sealed class or interface of Kotlin, unless annotations decide its form. */
+  static boolean isOfKotlin(JavaType type) {
+    return type.getRawClass().isSealed() && KotlinClasses.isOne(type.getRawClass())
+        && !BeanReading.choosesItsClass(type) && !type.getRawClass().isAnnotationPresent(JsonDeserialize.class);
+  }
+
   private void add(JavaType type, Class<?> sealed, Conversions parts) {
     for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-      if (!permitted.isRecord()) {
+      if (permitted.isSealed() && !permitted.isEnum()) {
         add(type, permitted, parts);
         continue;
       }
       StringValue name = new StringValue(Names.snakeCase(permitted.getSimpleName()));
-      Conversion record = parts.record(TypeFactory.defaultInstance().constructSpecializedType(type, permitted));
-      if (Arrays.stream(permitted.getRecordComponents()).map(RecordComponent::getName).map(Names::snakeCase)
-          .anyMatch(TYPE.value()::equals) || byName.put(name, record) != null) {
+      JavaType member = TypeFactory.defaultInstance().constructSpecializedType(type, permitted);
+      Conversion record = permitted.isRecord() ? parts.record(member) : bean(type, member, parts);
+      if (permitted.isRecord() && Arrays.stream(permitted.getRecordComponents()).map(RecordComponent::getName)
+          .map(Names::snakeCase).anyMatch(TYPE.value()::equals)
+          || byName.put(name, record) != null && !names.containsKey(permitted)) {
         throw new IllegalArgumentException("the records of " + type.getRawClass().getName() + " are told apart by an "
             + "entry 'type' with their names: rename " + permitted.getSimpleName() + ", or its component 'type'");
       }
       names.put(permitted, name);
     }
+  }
+
+  private static Conversion bean(JavaType sealed, JavaType member, Conversions parts) {
+    BeanDescription written = BeanConversion.MAPPER.getSerializationConfig().introspect(member);
+    String flaw = null;
+    if (member.isEnumType() || member.isContainerType() || AnnotatedRecord.isFreeForm(written)
+        || written.getClassInfo().hasAnnotation(JsonFormat.class)) {
+      flaw = "is not written as a dict of its properties; wrap it in a data class";
+    } else if (!member.isFinal()) {
+      flaw = "may have subclasses; make it final or sealed";
+    } else if (written.findProperties().stream().anyMatch(each -> each.getName().equals(TYPE.value()))) {
+      flaw = "has a property of that name; rename the property";
+    }
+    if (flaw != null) {
+      throw new IllegalArgumentException("the classes of " + sealed.getRawClass().getName() + " are told apart by an "
+          + "entry 'type', but " + member.getRawClass().getSimpleName() + " " + flaw + ", or add @JsonTypeInfo");
+    }
+    return parts.of(member);
   }
 
   @Override
@@ -95,7 +124,7 @@ final class SealedConversion implements Conversion {
     Map<Value, Value> entries = new LinkedHashMap<>();
     entries.put(TYPE, name);
     if (!(byName.get(name).toValue(object) instanceof DictValue record) || record.entries().containsKey(TYPE)) {
-      if (RecordForm.current() != RecordForm.ANNOTATED_ONLY) {
+      if (object instanceof Record && RecordForm.current() != RecordForm.ANNOTATED_ONLY) {
         return RecordForm.PLAIN.apply(() -> toValue(object));
       }
       throw new IllegalArgumentException("the annotations of " + object.getClass().getName() + " leave no room for "

@@ -19,11 +19,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -173,7 +175,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     Map<Value, Sorting> marks = isSorted ? MARKS.get() : null;
     if (marks != null) {
       Comparator<?> order = items instanceof ComparedMap<?, ?> map ? map.sorting.comparator
-          : items instanceof ComparedSet<?> set ? set.sorting.comparator : CollectionRules.comparator(items);
+          : items instanceof ComparedSet<?> set ? set.sorting.comparator : comparatorOf(items);
       if (order != String.CASE_INSENSITIVE_ORDER && !(order instanceof Collator)) { // these also change what is found
         marks.put(value, new Sorting(order == null && !hadComparator(items), order, null));
       }
@@ -213,6 +215,14 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
   static boolean hadComparator(Object items) {
     return items instanceof ComparedMap || items instanceof ComparedSet;
+  }
+
+  static Comparator<?> comparatorOf(Object items) {
+    Comparator<?> order = items instanceof SortedSet<?> set ? set.comparator()
+        : items instanceof SortedMap<?, ?> map ? map.comparator()
+        : items instanceof PriorityQueue<?> queue ? queue.comparator()
+        : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
+    return order == Comparator.naturalOrder() ? null : order;
   }
 
   private static final class ComparedMap<K, V> extends AbstractMap<K, V> {

@@ -17,7 +17,7 @@ public final class StateConversion implements Conversion {
   private final Conversion record;
 
   public StateConversion(Conversion record) {
-    this.record = record;
+    this.record = HiddenProperties.storing(record);
   }
 
   @Override
