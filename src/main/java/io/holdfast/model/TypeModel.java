@@ -226,7 +226,7 @@ public final class TypeModel {
     List<OperationModel> operations = methods.stream().map(each -> isView ? reader.ofView(each, arguments, results)
         : reader.declared(each, arguments, results, isTried)).toList();
     return new TypeModel(nameOf(declaration), declaration, operations, MethodList.NONE,
-        isBuiltIn(declaration) && !results.annotatedRecords().isEmpty(), null);
+        isBuiltIn(declaration) && results.hasTwoForms(), null);
   }
 
   private TypeModel withoutOverloads() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import io.holdfast.model.binding.ScalarConversions;
@@ -37,10 +38,20 @@ final class ClassNames {
       return false;
     }
     BeanDescription bean = JACKSON.introspect(type);
-    return find(bean.getClassInfo()) || Stream.ofNullable(type.getRawClass().getPermittedSubclasses())
+    return find(bean.getClassInfo()) || findReadAs(bean.getClassInfo(), type)
+        || Stream.ofNullable(type.getRawClass().getPermittedSubclasses())
         .flatMap(Stream::of).map(JACKSON::constructType).anyMatch(this::find)
         || bean.findProperties().stream().filter(each -> each.getPrimaryMember() != null)
-            .anyMatch(each -> find(each.getPrimaryMember()) || find(each.getPrimaryType()));
+            .anyMatch(each -> find(each.getPrimaryMember()) || find(each.getPrimaryType())
+                || findReadAs(each.getPrimaryMember(), each.getPrimaryType()));
+  }
+
+  private boolean findReadAs(Annotated marked, JavaType declared) {
+    try {
+      return find(JACKSON.getAnnotationIntrospector().refineDeserializationType(JACKSON, marked, declared));
+    } catch (JsonMappingException unrelated) { // then no value is read as that class
+      return false;
+    }
   }
 
   private boolean find(Annotated marked) {

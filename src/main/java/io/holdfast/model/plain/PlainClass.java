@@ -180,9 +180,9 @@ public final class PlainClass {
 
   private boolean hasOnlyValues(Method method) {
     try {
-      MethodForm.of(generic, method, arguments,
-          returned -> new Conversions(Conversions.TypeUse.PLAIN_RESULT).of(MethodForm.awaited(returned)));
-      return true;
+      Conversions results = new Conversions(Conversions.TypeUse.PLAIN_RESULT);
+      MethodForm.of(generic, method, arguments, returned -> results.of(MethodForm.awaited(returned)));
+      return !arguments.hasNewerKinds() && !results.hasNewerKinds();
     } catch (IllegalArgumentException | LinkageError | TypeNotPresentException noValue) {
       return false;
     }
