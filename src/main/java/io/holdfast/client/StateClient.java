@@ -195,9 +195,8 @@ final class StateClient {
         requireWhole(stored.actor(), seen, type);
       }
       // The host has the error for an actor without a state.
-      Value mended = !now.exists() ? DictValue.of()
-          : StateModel.toValue(change.apply(converted == null ? now.state()
-              : TypedReads.WITHOUT_CLASS.state(own, converted, type)));
+      Value mended = !now.exists() ? DictValue.of() : StateModel.edit(seen, type,
+          converted == null ? now.state() : TypedReads.WITHOUT_CLASS.state(own, converted, type), change);
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
       } else if (own > 0 && own < stored.version()) {

@@ -10,7 +10,6 @@ import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.binding.SortedParts;
@@ -124,7 +123,7 @@ final class Downgrader {
   /** Returns the stored form of what a downgrade has returned. */
   static DictValue partsOf(Object earlier) {
     if ((earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).partsOf(earlier)
-        : JavaValues.toValue(earlier)) instanceof DictValue parts) {
+        : StateModel.toValue(earlier)) instanceof DictValue parts) {
       return parts;
     }
     throw new IllegalStateException("downgrade() must return a record or a Map");
