@@ -1,10 +1,18 @@
 package io.holdfast.client.blocking;
 
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.UnknownFields;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs one call of {@code compute} or its relatives in the caller. ConcurrentMap's default methods repeat a
@@ -13,6 +21,8 @@ import java.lang.reflect.Proxy;
  */
 final class CompareAndSetLoop implements InvocationHandler {
   private static final int MOST_FUTILE_TRIES = 100;
+  private static final TypeModel OF_VALUES =
+      TypeModel.ofBlockingProxy(ConcurrentMap.class, ReferenceScope.NONE, any -> false, Value.class, Value.class);
 
   private final InterfaceView view;
   private final Object map;
@@ -39,7 +49,8 @@ final class CompareAndSetLoop implements InvocationHandler {
     if ((name.equals("replace") || name.equals("remove")) && given != null && arguments[1] == given) {
       arguments[1] = get.resultObject(read);
     }
-    Object result = view.invoke(map, method, arguments);
+    Object result = name.equals("replace") || name.equals("remove") ? compareAndSet(method, arguments)
+        : view.invoke(map, method, arguments);
     if (name.equals("get") || name.equals("putIfAbsent")) {
       Value now = get.resultValue(result);
       futileTries = now.toString().equals(String.valueOf(read)) ? futileTries + 1 : 0; // as text, NaN is itself
@@ -53,5 +64,27 @@ final class CompareAndSetLoop implements InvocationHandler {
           + "equal to a copy of itself; give the class of the values an equals method, or use put");
     }
     return result;
+  }
+
+  /** The map's own class may have fields that the caller's lacks. They must be expected, and they must stay. */
+  private Object compareAndSet(Method method, Object[] arguments) throws Throwable {
+    Value seen = get.resultValue(arguments[1]);
+    if (!(seen instanceof DictValue || seen instanceof ListValue)) {
+      return view.invoke(map, method, arguments);
+    }
+    InterfaceView raw = new InterfaceView(OF_VALUES, view.name(), view.operations(), view.isRemote());
+    Value key = get.arguments(new Object[] {arguments[0]}).value(0);
+    Value stored = (Value) raw.invoke(map, Map.class.getMethod("get", Object.class), new Object[] {key});
+    UnaryOperator<Value> throughClass = value -> get.resultValue(get.resultObject(value));
+    if (stored.equals(seen) || !throughClass.apply(stored).equals(seen)) {
+      return view.invoke(map, method, arguments);
+    } else if (arguments.length == 2) {
+      return raw.invoke(map, ConcurrentMap.class.getMethod("remove", Object.class, Object.class),
+          new Object[] {key, stored});
+    }
+    Value changed = get.resultValue(arguments[2]);
+    Class<?> type = get.resolve(get.method().getGenericReturnType()).getRawClass();
+    return raw.invoke(map, ConcurrentMap.class.getMethod("replace", Object.class, Object.class, Object.class),
+        new Object[] {key, stored, UnknownFields.keep(type, stored, seen, changed, throughClass)});
   }
 }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.binding.UnknownFields;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.types.SharedDict;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Converts the keys and values of a map as a typed proxy of its dict does. */
 final class EntryValues<K, V> {
@@ -67,6 +69,23 @@ final class EntryValues<K, V> {
 
   Value ofValue(Object value) {
     return FINDING.apply(() -> records.arguments(set, new Object[] {null, value})).value(1);
+  }
+
+  /**
+   * Returns the conversion for what replaces a stored value. Call it before the user's code can change the object.
+   *
+   * @param present what {@link #value} has made of the stored value
+   */
+  Function<V, Value> replacing(Value stored, V present) {
+    if (present == null || !(stored instanceof DictValue || stored instanceof ListValue)) {
+      return this::ofValue;
+    }
+    try {
+      Value seen = ofValue(present);
+      return next -> UnknownFields.keep(valueType, stored, seen, ofValue(next), each -> ofValue(value(each)));
+    } catch (RuntimeException getterFails) { // the user's function may be what repairs the object
+      return this::ofValue;
+    }
   }
 
   K key(Value stored) {

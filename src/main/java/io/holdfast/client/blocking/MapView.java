@@ -109,7 +109,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   private boolean changeIf(Value key, Object expected, V value) {
     for (Value stored = read(key); convert.matches(stored, expected); stored = read(key)) {
-      if (change(key, stored, value)) {
+      if (change(key, stored, value, convert.replacing(stored, value == null ? null : convert.value(stored)))) {
         return true;
       }
     }
@@ -122,8 +122,10 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
     Value storedKey = convert.ofKey(key);
     while (true) {
       Value stored = read(storedKey);
-      V value = function.apply(key, convert.value(stored));
-      if (change(storedKey, stored, value)) {
+      V present = convert.value(stored);
+      Function<V, Value> writer = convert.replacing(stored, present);
+      V value = function.apply(key, present);
+      if (change(storedKey, stored, value, writer)) {
         return value;
       }
     }
@@ -137,7 +139,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
       Value stored = read(storedKey);
       V present = convert.value(stored);
       V value = present != null ? present : function.apply(key);
-      if (present != null || value == null || change(storedKey, stored, value)) {
+      if (present != null || value == null || change(storedKey, stored, value, convert::ofValue)) {
         return value;
       }
     }
@@ -150,8 +152,9 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
     while (true) {
       Value stored = read(storedKey);
       V present = convert.value(stored);
+      Function<V, Value> writer = convert.replacing(stored, present);
       V value = present == null ? null : function.apply(key, present);
-      if (present == null || change(storedKey, stored, value)) {
+      if (present == null || change(storedKey, stored, value, writer)) {
         return value;
       }
     }
@@ -181,15 +184,15 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
    * @param value null removes the entry
    * @return false if somebody has changed the entry since
    */
-  private boolean change(Value key, Value stored, V value) {
+  private boolean change(Value key, Value stored, V value, Function<V, Value> writer) {
     if (stored == null) {
       return value == null || Answer.of(() -> objects.batch(raw, calls -> {
         calls.contains(key); // the result of putIfAbsent does not tell a missing key from None
-        calls.putIfAbsent(key, convert.ofValue(value));
+        calls.putIfAbsent(key, writer.apply(value));
       })).get(0).equals(false);
     }
     boolean changed = Answer.of(() -> value == null ? raw.removeIf(key, stored)
-        : raw.compareAndSet(key, stored, convert.ofValue(value)));
+        : raw.compareAndSet(key, stored, writer.apply(value)));
     if (!changed && EntryValues.hasNan(stored)) {
       throw new Failed("ValueError", "the value of this key contains NaN, which equals nothing, so it cannot be "
           + "compared and set; replace it with put").withCallersStack();
