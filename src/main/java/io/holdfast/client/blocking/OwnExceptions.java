@@ -66,7 +66,13 @@ final class OwnExceptions {
       if (loss == null && !isTrue(best)) {
         loss = "a copy lacks " + (best == null ? "its fields" : String.join(", ", best.missing()));
       }
-      if (isTrue(best) || constructed != null) {
+      if (isTrue(best) && constructed == null && staysFailed(failure, allowed)) {
+        if (warnings.size() < MOST && warnings.add(failure.type())) {
+          log.warn("A shared object has thrown {}, and the proxy throws Failed. To catch the class itself, get the "
+              + "proxy from blocking().remote, or declare that class and give it a constructor for a message", name);
+        }
+        return failure;
+      } else if (isTrue(best) || constructed != null) {
         warn(failure, type, loss);
         return (isTrue(best) ? best : constructed).causedBy(failure);
       }
@@ -75,6 +81,12 @@ final class OwnExceptions {
       warn(failure, Failed.class, loss);
     }
     return failure;
+  }
+
+  /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
+  private boolean staysFailed(Failed failure, List<Class<?>> allowed) {
+    return !throwsAll && allowed.stream().filter(each -> namesOf(failure).contains(each.getName()))
+        .allMatch(each -> ExceptionCopy.constructed(each, failure) == null);
   }
 
   /** Whether {@link #of} may read a class file, which an event loop must not. */

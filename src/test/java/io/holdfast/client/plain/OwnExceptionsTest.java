@@ -185,12 +185,37 @@ class OwnExceptionsTest extends WithHost {
     assertThat(STRANGER_HAS_RUN).isFalse();
   }
 
+  public static final class Overdrawn extends Exception {
+    final int amount;
+
+    Overdrawn(int amount) {
+      super("overdrawn");
+      this.amount = amount;
+    }
+  }
+
+  public interface Bank {
+    void open() throws Overdrawn;
+  }
+
+  @Test
+  void whatReleasedProgramsCatchAsFailedStaysSo() {
+    String name = share(FailingGateway.with(new Overdrawn(5)));
+    try (LogLines log = new LogLines(LOGGER)) {
+      assertThatThrownBy(objects.blocking().existing(Bank.class, name)::open).isInstanceOf(Failed.class);
+      assertThat(log.messages()).singleElement().asString().contains("Overdrawn", "remote");
+    }
+    assertThat(catchThrowableOfType(Overdrawn.class, objects.blocking().remote(Bank.class, name)::open).amount)
+        .isEqualTo(5);
+  }
+
   @Test
   void aWorkerSendsTheFields() {
     await(host().create("pool", "workers", DictValue.of()));
     await(Workers.attach(objects).offer("gateway", FailingGateway.class));
     await(objects.host().create("gateway", Optional.of("gateway"), DictValue.of()));
-    Gateway gateway = objects.blocking().existing(Gateway.class, "gateway");
+    Gateway gateway = objects.blocking().remote(Gateway.class, "gateway");
+    assertThatThrownBy(objects.blocking().existing(Gateway.class, "gateway")::open).isInstanceOf(Failed.class);
     assertThat(catchThrowableOfType(Moved.class, gateway::open).newPlace.site()).isEqualTo("b");
   }
 
