@@ -5,6 +5,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.CallSpan;
+import io.holdfast.model.call.Cancellation;
 import io.holdfast.system.LogBackend;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,6 +71,13 @@ public final class OperationContext {
       OperationModel known = own != null ? own : ObjectOperations.MODEL.find(call.operation());
       call.tracedBy(new CallSpan(code, known == null ? null : CallSpan.method(type.name(), known.name()), call,
           System::nanoTime));
+    }
+  }
+
+  /** Nobody waits for the operation's result any more. */
+  public void cancelResult() {
+    if (context != null) {
+      Cancellation.run(context);
     }
   }
 

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.SharedVerticle;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.Seeds;
-import io.holdfast.object.StallWatch;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -73,10 +71,9 @@ class SlowMethodScriptsTest {
       cluster.world.await("a call", client.call("till", "add", Value.of(1)));
       Future<Value> hanging = charge(cluster);
       Future<Value> behind = newClient(cluster).call("till", "add", Value.of(2));
-      try (LogLines log = new LogLines(StallWatch.class).withInfo()) {
-        cluster.world.run(35_000);
-        assertThat(log.messages()).singleElement().asString().contains("'till'", "charge", " in add", "holdfast abort");
-      }
+      cluster.world.run(35_000);
+      assertThat(cluster.world.transcript()).filteredOn(line -> line.contains("stood still")).singleElement()
+          .asString().contains("'till'", "call of charge", " in add", "holdfast abort");
 
       assertThat(cluster.world.await("an abort", client.command(String.class, "abort_operation", "till")))
           .isEqualTo("charge");

@@ -2,6 +2,7 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.call.Cancellation;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
@@ -74,10 +75,13 @@ public record LazyResult(Class<?> source, Method subscribe, boolean hasMany) {
    */
   Future<?> start(Object result, String operation, Function<Object, Value> item) {
     if (subscribe.getParameterCount() == 0) {
-      return Future.fromCompletionStage((CompletionStage<?>) ReactiveCalls.call(subscribe, result));
+      CompletionStage<?> stage = (CompletionStage<?>) ReactiveCalls.call(subscribe, result);
+      Cancellation.offer(() -> stage.toCompletableFuture().cancel(false));
+      return Future.fromCompletionStage(stage);
     }
     ResultSubscriber subscriber = new ResultSubscriber(hasMany ? new ResultItems(operation, item) : null);
     ReactiveCalls.call(subscribe, result, ReactiveCalls.implement(subscribe.getParameterTypes()[0], subscriber));
+    Cancellation.offer(subscriber::cancel);
     return subscriber.result();
   }
 }

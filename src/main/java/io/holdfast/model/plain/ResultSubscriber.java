@@ -10,7 +10,7 @@ final class ResultSubscriber implements BiConsumer<Method, Object> {
   private final Promise<Object> result = Promise.promise();
   private final ResultItems items;
   private Object only;
-  private Runnable cancel;
+  private volatile Runnable cancel = () -> { };
 
   /** The items are null if there is at most one value. */
   ResultSubscriber(ResultItems items) {
@@ -19,6 +19,10 @@ final class ResultSubscriber implements BiConsumer<Method, Object> {
 
   Future<Object> result() {
     return result.future();
+  }
+
+  void cancel() {
+    cancel.run();
   }
 
   @Override

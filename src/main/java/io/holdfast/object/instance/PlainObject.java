@@ -104,7 +104,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
-    RunningMethod run = new RunningMethod(this, running(), origin());
+    RunningMethod run = new RunningMethod(this, running(), origin(), operationContext());
     Object result = begin(operation, arguments, run);
     latest = result instanceof Future ? run : null;
     return result;
@@ -419,7 +419,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected final void stopsAwaiting() {
-    awaited.values().forEach(RunningMethod::end);
+    awaited.values().forEach(RunningMethod::abandon);
     awaited.clear();
     if (threads != null) {
       threads.end();

@@ -6,6 +6,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectEnvironment;
+import io.holdfast.object.OperationContext;
 import io.holdfast.object.RunningCall;
 import io.holdfast.object.StallWatch;
 import io.vertx.core.Future;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class RunningMethod extends RunningCall {
   private final PlainObject<?> owner;
+  private final OperationContext context;
   private StallWatch<RunningCall> watch; // null unless it is awaited at a host
   private Clock.Timer limit;
   private boolean isOnLoop;
@@ -30,9 +32,10 @@ final class RunningMethod extends RunningCall {
   private Promise<?> awaited;
   private Unknown abortion;
 
-  RunningMethod(PlainObject<?> owner, Call call, Origin origin) {
+  RunningMethod(PlainObject<?> owner, Call call, Origin origin, OperationContext context) {
     super(owner, call, origin);
     this.owner = owner;
+    this.context = context;
   }
 
   /** The name of a child is a capability, so this leaves it out. */
@@ -118,6 +121,12 @@ final class RunningMethod extends RunningCall {
     }
   }
 
+  /** Its object has ended. */
+  void abandon() {
+    end();
+    context.cancelResult();
+  }
+
   /** Takes the reason as in "the call was aborted". */
   void abort(String reason) {
     if (isOver) {
@@ -136,6 +145,7 @@ final class RunningMethod extends RunningCall {
       released.tryFail(why);
     }
     call.fail(why);
+    context.cancelResult();
   }
 
   /** A virtual thread in {@code Future.await} has given up its context, which an interrupt would leave stuck. */
