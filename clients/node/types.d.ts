@@ -1728,8 +1728,9 @@ export interface SharedValue<V = any> extends SharedObject {
 /** The host or cluster itself: create, find and list objects, and read their metrics. */
 export interface Host {
   /**
-   * Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on.
-   * Returns the name of the operation; null if there is none.
+   * Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. With
+   * the name of a plain object, ends its call, which may have had effects. Returns the name of the operation; null
+   * if there is none.
    */
   abortOperation(actor: string): Promise<string | null>;
 

@@ -85,8 +85,9 @@ class HostOperations(Proxy):
     """The host or cluster itself: create, find and list objects, and read their metrics."""
 
     def abort_operation(self, actor: str) -> Answer[Optional[str]]:
-        """Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on.
-        Returns the name of the operation; null if there is none."""
+        """Ends the operation that an actor has run for a second or more. It has no effect, and the actor goes on. With
+        the name of a plain object, ends its call, which may have had effects. Returns the name of the operation; null
+        if there is none."""
         return self._call("abort_operation", actor)
 
     def actor_classes(self, types: Optional[List[str]] = None) -> Answer[List[Dict[str, Any]]]:
