@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -238,7 +238,7 @@ class SlowMethodsTest {
 
   public static class Sleeper {
     public boolean isOnLoop() throws Exception {
-      TimeUnit.NANOSECONDS.sleep(0);
+      LockSupport.parkNanos(0);
       return Context.isOnEventLoopThread();
     }
   }
