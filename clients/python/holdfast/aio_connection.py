@@ -14,11 +14,12 @@ from .aio_proxies import classes
 from .aio_proxy import pinned
 from .backoff import backoff_pause
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
+from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
-                       prefix_of, undo_of)
+                       prefix_of, too_late, undo_of)
 from .sync import CONNECT_S, LASTS_S, LONGEST_PAUSE_S
 from .streams import QUIET_S, readable
 from .values import Opener, Reference
@@ -111,7 +112,7 @@ class Connection:
         self.out: List[bytes] = []
         self.writable = True
         self.probing = False  # whether calls are held back until the host has answered a ping
-        self.backlog: Deque[Call] = deque()  # calls that the host has no room for yet
+        self.lanes = self.session.lanes  # has the calls that the host has no room for yet
         self.loop: Any = None
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
@@ -198,11 +199,25 @@ class Connection:
             self._drop()
         if not self.listeners.holds_back(call):
             self.enqueue(call)
+        if call.deadline is not None and not call.sent:
+            self._watch_deadline(call, call.deadline)
+
+    def _watch_deadline(self, call: Call, deadline: float) -> None:
+        """Until the call is sent, the host cannot do that."""
+        def expire() -> None:
+            if not call.sent and not call.done:
+                self._end(call, too_late(call))
+                self.go_on()
+        timer = self.loop.call_later(deadline - time.monotonic(), expire)
+        call.wake.add_done_callback(lambda _: timer.cancel())
 
     def enqueue(self, call: Call) -> None:
         """Sends a posted call as soon as the host has room for it."""
-        if self.backlog or not self.writable or len(self.session.pending) >= self.session.most_calls - 8:
-            self.backlog.append(call)
+        lanes = self.lanes
+        if (lanes.counted or not self.writable or len(self.session.pending) >= lanes.most_calls
+                or len(call.rest) > SMALL_BYTES):
+            lanes.add(call)
+            self.go_on(call)
         else:
             self._start(call)
 
@@ -221,16 +236,25 @@ class Connection:
                 with contextlib.suppress(HoldfastError):  # the program may call an object that only others may make
                     await self.unmade[name]()
 
-    def go_on(self) -> None:
-        """Sends the calls that the host has room for now."""
-        while self.backlog and self.writable and len(self.session.pending) < self.session.most_calls - 8:
-            call = self.backlog.popleft()
-            if not call.done:
-                try:
-                    self._start(call)
-                except HoldfastError as error:
-                    call.error = error
-                    self._answered(call)
+    def go_on(self, fresh: Optional[Call] = None) -> None:
+        """Sends the calls that the host has room for now.
+
+        @param fresh: a call that has not waited. Its caller is still there to get an error"""
+        while self.writable and (call := self.lanes.take()) is not None:
+            try:
+                if call is not fresh and call.deadline is not None and time.monotonic() >= call.deadline:
+                    raise too_late(call)
+                self._start(call)
+            except Exception as error:
+                if call is fresh:
+                    self.session.settle(call)
+                    raise
+                self._end(call, error)
+
+    def _end(self, call: Call, error: Exception) -> None:
+        self.session.settle(call)
+        call.error = error
+        self._answered(call)
 
     def _start(self, call: Call) -> None:
         if self.closed:
@@ -280,7 +304,7 @@ class Connection:
                     self._answered(call)
         if frame is None:
             return  # a part of one is no sign of life
-        if self.backlog:
+        if self.lanes.waiting:
             self.go_on()
         self.heard, self.away_since, self.attempts = time.monotonic(), None, 0
         if self.probing and not self.session.pinged and not self.session.is_given_up:
@@ -308,9 +332,7 @@ class Connection:
         if call.done:
             self._undo(call)
         elif not call.sent:
-            call.error = Cancelled("%s was cancelled before it was sent" % call)
-            self.session.settle(call)
-            self._answered(call)
+            self._end(call, Cancelled("%s was cancelled before it was sent" % call))
         elif self.stream is not None:
             self._write(cancel(call))
 
@@ -381,7 +403,11 @@ class Connection:
 
     def _drop(self) -> None:
         while self.dropped:
-            self._start(Call(prefix_of(self.dropped.popleft()), "drop", '"', None))
+            call = Call(prefix_of(self.dropped.popleft()), "drop", '"', None)
+            if self.lanes.would_overtake(call):
+                self.enqueue(call)
+            else:
+                self._start(call)
 
     # ---------------------------------------------------------------- connections
 
@@ -501,9 +527,7 @@ class Connection:
         for call in self.session.unanswered():
             error = why(call)
             if error is not None:
-                self.session.settle(call)
-                call.error = error
-                self._answered(call)
+                self._end(call, error)
 
     def _tick(self) -> None:
         if self.closed:
@@ -513,16 +537,15 @@ class Connection:
             self.lasted = True
             tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",
                  self.settings.patience)
-        while self.backlog:
-            first = self.backlog[0]
-            first.error = first.error or session.overdue(first, first.created)
-            if first.error is None:
+        while self.lanes.waiting:
+            oldest = next(iter(self.lanes.waiting))
+            error = session.crowded_out(oldest)
+            if error is None:
                 break
-            self.backlog.popleft()
-            if not first.done:
-                self._answered(first)
+            self._end(oldest, error)
         self.listeners.expire()
         self._fail(lambda call: session.overdue(call, self.away_since))
+        self.go_on()
         silence = self._silence()
         if self.stream is not None:
             before, self.stream.unsent = self.stream.unsent, self.stream.transport.get_write_buffer_size()

@@ -6,7 +6,8 @@ import inspect
 from collections import deque
 from typing import Any, Callable, Coroutine, Deque, Dict, Optional, Set
 
-from .listeners import Listeners, Outgoing, Passing, log_failure, root_of
+from .lanes import root_of
+from .listeners import Listeners, Outgoing, Passing, log_failure
 from .protocol import Call
 
 

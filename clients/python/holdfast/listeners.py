@@ -13,6 +13,7 @@ from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, O
 from .actor_names import proxy_type
 from .backoff import backoff_pause
 from .errors import Cancelled, NoSuchObject, ObjectGone, Timeout, Unavailable, Unknown
+from .lanes import root_of
 from .outages import tell
 from .protocol import INCARNATION, Call, prefix_of
 from .values import _DATA, Reference, encoded, encoded_named
@@ -43,11 +44,6 @@ def finish(work: Coroutine[Any, Any, T]) -> T:
     except StopIteration as end:
         return end.value  # type: ignore[no-any-return]
     raise AssertionError("code for threads has awaited something of asyncio")
-
-
-def root_of(name: str) -> str:
-    """The name of an object, or of the one that a child belongs to."""
-    return name.partition("*")[0]
 
 
 def is_transient(error: BaseException) -> bool:

@@ -14,6 +14,7 @@ from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Opti
 
 from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
                      Unavailable, Unknown, add_attributes, error_of)
+from .lanes import Lanes
 from .raised import as_raised
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
@@ -218,6 +219,9 @@ class Session:
         self.last = 0  # the number of the latest call
         self.floor = 1  # all calls below it are answered, except those in `behind`
         self.behind: List[int] = []
+        self.behind_is_stale = False  # whether one of them may have ended
+        self.open_field = ""  # `behind` as every call carries it; empty if it has to be written again
+        self.lanes = Lanes(self.pending)
         self.confirms = False  # whether the host wants to hear what the program has received
         self.ignores_keys = False  # whether the host is too old for idempotency keys
         self.unheard: Deque[Tuple[int, int]] = deque()  # these confirmations may be lost, sent after call number …
@@ -232,7 +236,6 @@ class Session:
         self.led = 0.0  # the host reached a leader at this time
         self.ponged = 0.0  # when the host last said whether it does
         self.given_up: Optional[str] = None  # the id of a session whose holders were told that it is lost
-        self.most_calls = 4096
         self.most_bytes = LONGEST_FRAME
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
         self.doubted = False  # whether holders were told that the lease may have run out since then
@@ -258,20 +261,26 @@ class Session:
         self.last = call.number = self.last + 1
         self.pending[call.number] = call
         try:
+            if self.lanes.counted:
+                self.lanes.sent(call)
             return self.frame(call)
         except BaseException:
-            del self.pending[call.number]
+            self.settle(call)
             raise
 
     def frame(self, call: Call) -> bytes:
         if self.ignores_keys and IDEMPOTENCY_KEY in call.rest:
             raise _key_refusal(call)
         number, floor, pending, kept = call.number, self.floor, self.pending, self.kept
+        if self.behind_is_stale:
+            self.behind_is_stale, self.open_field = False, ""
+            self.behind = [each for each in self.behind if each in pending or each in kept]
         while floor < self.last:
             if floor in pending or floor in kept:
                 answers = self.last - floor + 1 - len(pending)  # that the host has to keep because of this one
                 if answers <= MOST_BEHIND or len(self.behind) >= MOST_OPEN:
                     break
+                self.behind_is_stale, self.open_field = True, ""  # another thread may just be reading its answer
                 self.behind.append(floor)
             floor += 1
         self.floor = floor
@@ -281,9 +290,10 @@ class Session:
             if len(data) <= self.most_bytes:
                 return len(data).to_bytes(4, "big") + data
         extra = ""
-        if self.behind:
-            self.behind = [each for each in self.behind if each in pending or each in kept]
-            older = [each for each in self.behind if each < min(floor, number)]
+        if self.behind and number >= floor:
+            extra = self.open_field = self.open_field or ',"open":%s' % _json(self.behind)
+        elif self.behind:
+            older = [each for each in self.behind if each < number]
             extra = ',"open":%s' % _json(older) if older else ""
         if call.deadline is not None:
             extra += ',"timeout":%d' % max(0, (call.deadline - time.monotonic()) * 1000)
@@ -324,6 +334,8 @@ class Session:
             if "confirm" in body if self.confirms else call.op in TAKING:
                 self.kept[call.number] = call  # first, so that the floor stays below it
         del self.pending[call.number]
+        if self.behind or self.lanes.counted:
+            self._ended(call)
         while self.unheard and call.number > self.unheard[0][1]:
             self.unheard.popleft()
         if call.sent > self.confirmed:
@@ -341,6 +353,12 @@ class Session:
         for calls in (self.pending, self.kept):
             if calls.get(call.number) is call:  # after the session was lost, another call has its number
                 del calls[call.number]
+        self._ended(call)
+
+    def _ended(self, call: Call) -> None:
+        if 0 < call.number < self.floor:
+            self.behind_is_stale = True
+        self.lanes.remove(call)
 
     def confirmation(self, call: Call) -> bytes:
         """What to send before the program gets this result; nothing if the host does not ask for it.
@@ -355,6 +373,8 @@ class Session:
         if self.confirms:
             self.unheard.append((call.number, self.last))
         del self.kept[call.number]
+        if self.behind:
+            self._ended(call)
         return received(call.number) if self.confirms else b""
 
     def unanswered(self) -> List[Call]:
@@ -461,7 +481,8 @@ class Session:
         self.ignores_keys = not welcome.get("idempotency_keys")
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
-        self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
+        self.most_bytes = welcome["frame"]
+        self.lanes.grant(welcome["calls"], int(welcome.get("spare_calls") or 0))
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
         return resumed
 
@@ -487,7 +508,8 @@ class Session:
         for call in self.unanswered() if self.ignores_keys else ():
             if IDEMPOTENCY_KEY in call.rest:
                 call.error = _key_refusal(call)
-                ended.append(self.pending.pop(call.number))
+                self.settle(call)
+                ended.append(call)
         return ended
 
     def renumbered(self) -> List[Call]:
@@ -507,6 +529,8 @@ class Session:
             elif not call.abandoned and call.op != "put_back":  # that means a call of the lost session
                 self.last = call.number = self.last + 1
                 self.pending[call.number] = call
+                continue
+            self.lanes.remove(call)
         return lost
 
     def may_have_ended(self) -> bool:
@@ -540,13 +564,27 @@ class Session:
         if call.deadline is not None and now > call.deadline + (GRACE_S if away_since is None else 0):
             if call.sent:
                 return Unknown("%s was not answered before its deadline; it may have run" % call)
-            return Timeout("the deadline of %s passed before it could be sent" % call)
+            return too_late(call)
         if away_since is not None and now - max(away_since, call.created) > patience:
             if call.sent:
                 return Unknown("%s may have run or not: the connection broke, and %s did not answer for %g s"
                                % (call, self.settings, patience))
             return Unavailable("%s did not run: %s did not answer for %g s" % (call, self.settings, patience))
         return None
+
+    def crowded_out(self, call: Call) -> Optional[HoldfastError]:
+        """Why this call should not wait for room at the host any longer; None if there is still hope."""
+        now = time.monotonic()
+        if call.deadline is not None and now >= call.deadline:
+            return too_late(call)
+        if now - call.created > self.settings.patience:
+            return Unavailable("%s did not run: it waited for %g s behind %d calls that %s did not answer"
+                               % (call, self.settings.patience, len(self.pending), self.settings))
+        return None
+
+
+def too_late(call: Call) -> HoldfastError:
+    return Timeout("the deadline of %s passed before it could be sent" % call)
 
 
 def _key_refusal(call: Call) -> HoldfastError:

@@ -15,7 +15,7 @@ from collections import deque
 from typing import Any, Callable, Deque, Iterator, List, Optional, Tuple
 
 from .backoff import backoff_pause
-from .errors import Denied, HoldfastError, NotOwner, Unavailable, Unknown
+from .errors import Denied, HoldfastError, NotOwner, Timeout, Unavailable, Unknown
 from .keeper import Keeper
 from .listeners import Listeners
 from .lookout import POLL_S, Lookout
@@ -33,6 +33,7 @@ TELLING: List[bytes] = []  # as Connection.pause: a callback runs
 CONNECT_S = 5.0
 LONGEST_PAUSE_S = 1.0  # between two attempts to reach a host
 LASTS_S = 2.0  # after so long, an outage is worth a line in the program's log
+ROOM_S = 0.02  # how often a thread that waits for room looks for it, and at its deadline
 AT_ONCE = (False,)  # an argument of acquire
 CANCEL_S = 1.0  # how long an interrupted call waits to hear whether it has run
 
@@ -138,11 +139,11 @@ class Connection:
             raise
         return call
 
-    def _start(self, call: Call, hold: bool = False) -> None:
+    def _start(self, call: Call, hold: bool = False, may_drop: bool = True) -> None:
         if self.closed:
             raise Unavailable("this manager is closed")
         session = self.session
-        while len(session.pending) >= session.most_calls - 8:  # beyond, the host reads nothing more
+        if len(session.pending) >= session.lanes.most_calls and not call.errand:
             self._make_room(call)
         quiet = call.created - self.heard > QUIET_S
         if quiet:
@@ -160,7 +161,7 @@ class Connection:
                 except BaseException:  # a signal; it may not have been sent
                     stream.end()
                     raise
-        if self.dropped:
+        if self.dropped and may_drop:
             self._drop()
 
     def flush(self) -> None:
@@ -200,8 +201,9 @@ class Connection:
         self._refuse_if_interrupted()
         if self.closed:
             raise Unavailable("this manager is closed")
-        while calls and len(self.session.pending) + len(calls) >= self.session.most_calls - 8:
-            self._make_room(calls[0])
+        if len(self.session.pending) + len(calls) > self.session.lanes.most_calls:
+            self._start_each(calls)
+            return
         now = time.monotonic()
         if now - self.heard > QUIET_S:
             self._catch_up()
@@ -212,12 +214,41 @@ class Connection:
                     call.sent = now
                 self._send(self.stream, frames)
 
-    def _make_room(self, call: Call) -> None:
-        if time.monotonic() - call.created > self.settings.patience:
-            raise Unavailable("%s did not run: this program has %d unanswered calls, the host's limit"
-                              % (call, len(self.session.pending)))
+    def _start_each(self, calls: List[Call]) -> None:
+        """Sends each call when there is room for it."""
+        for at, call in enumerate(calls):
+            try:
+                self._start(call, hold=True, may_drop=False)  # a drop must not overtake the remaining calls
+            except Timeout as error:
+                call.error, call.done = error, True
+            except BaseException:
+                for unsent in calls[at:]:
+                    if not unsent.sent:  # nobody must wait for its answer
+                        self.session.settle(unsent)
+                        unsent.error, unsent.done = Unavailable("%s did not run: it could not be sent" % unsent), True
+                self.flush()
+                raise
         self.flush()
-        self._while_reading(self._step, self.tick)
+
+    def _make_room(self, call: Call) -> None:
+        """Blocks until the host has room for this call."""
+        def step() -> None:
+            stream = self.stream
+            if self.session.lanes.has_room(call):
+                return  # the thread that read before has made it
+            has_time = call.deadline is None or call.deadline - time.monotonic() > self.tick  # a read may take a tick
+            if has_time or stream is None or self.told or self.probing or readable(stream.socket, ROOM_S):
+                self._step(call.deadline)
+            elif not self._quiet():
+                self._broken(stream)
+        while not self.session.lanes.has_room(call):
+            why = self.session.crowded_out(call)
+            if why is not None:
+                raise why
+            self.flush()
+            self._while_reading(step, ROOM_S)
+        if self.closed:
+            raise Unavailable("this manager is closed")
 
     def _send(self, stream: Plain, data: bytes) -> bool:
         """Writes all of it. If that is impossible, the thread that reads finds out, and sends the call again."""

@@ -34,7 +34,7 @@ class MapTest(unittest.TestCase):
         self.assertEqual(list(range(20)), self.mapped(1, abs, range(20)))
 
     def test_more_tasks_than_the_host_allows(self) -> None:
-        self.manager._line.session.most_calls = 12
+        self.manager._line.session.lanes.grant(12, 0)
         self.assertEqual(list(range(10)), self.mapped(10, abs, range(10)))
 
     def test_large_tasks_among_small_ones(self) -> None:
