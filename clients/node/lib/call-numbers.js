@@ -12,32 +12,39 @@ const MOST_OPEN = 256;
  */
 class CallNumbers {
   #next = 1;
-  #answered = new Set(); // above the floor
+  #unanswered = new Set(); // from the floor on. The answered ones have no limit while the floor is stuck
+  #openText = '';
   floor = 1;
   open = []; // ascending
 
+  /** `open` with commas. Every call carries it, and it seldom changes. */
+  get openText() {
+    return this.#openText ??= this.open.join();
+  }
+
   next() {
+    this.#unanswered.add(this.#next);
     return this.#next++;
   }
 
   answered(number) {
     if (number < this.floor) {
       this.open = this.open.filter((each) => each !== number);
-    } else if (number > this.floor) {
-      this.#answered.add(number);
+      this.#openText = undefined;
     } else {
-      this.#raiseFloor();
+      this.#pass(number);
     }
-    while (this.#answered.size > MOST_BEHIND && this.open.length < MOST_OPEN) {
+    while (this.#next - this.floor - this.#unanswered.size > MOST_BEHIND && this.open.length < MOST_OPEN) {
       this.open.push(this.floor);
-      this.#raiseFloor();
+      this.#openText = undefined;
+      this.#pass(this.floor);
     }
   }
 
-  #raiseFloor() {
-    do {
-      this.floor++;
-    } while (this.#answered.delete(this.floor));
+  /** Lets the floor rise past this call. */
+  #pass(number) {
+    this.#unanswered.delete(number);
+    while (this.floor < this.#next && !this.#unanswered.has(this.floor)) this.floor++;
   }
 }
 

@@ -17,7 +17,7 @@ const TRANSIENT = new Set(['Unavailable', 'Unknown', 'Timeout', 'Cancelled']);
 const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
 
 /** @type {(name: string) => string} The name of an object, or of the one that a child belongs to. */
-const rootOf = (name) => name.split('*', 1)[0];
+const rootOf = (name) => (name.includes('*') ? name.split('*', 1)[0] : name);
 
 /** @type {(name: string) => string} */
 const withoutTypes = (name) => name.split('(', 1)[0];

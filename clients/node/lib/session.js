@@ -2,6 +2,7 @@
 const { backoffMs } = require('./backoff.js');
 const { CallNumbers } = require('./call-numbers.js');
 const { errors } = require('./errors.js');
+const { Lanes } = require('./lanes.js');
 const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
 const { Listeners } = require('./listeners.js');
 const { Lookout, PING_EVERY_MS, SILENT_MS } = require('./lookout.js');
@@ -9,7 +10,6 @@ const { Outbox } = require('./outgoing.js');
 const { SessionLife } = require('./session-life.js');
 const { decode } = require('./values.js');
 
-const MOST_WAITING = 100_000;
 const GRACE_MS = 2_000; // for an answer that was sent before the deadline
 const GOODBYE_MS = 2_000;
 const LONGEST_TICK_MS = 100;
@@ -43,10 +43,9 @@ class Session {
   #numbers = new CallNumbers();
   #sent = new Map(); // calls without an answer, by number
   #receipts = []; // the numbers of answers that the program has, as far as the host may not know, and when it was told
-  #waiting = new Set(); // calls that were not sent yet, the oldest first
+  #lanes = new Lanes(); // has the calls that were not sent yet
   #holds = false; // whether the session holds a lock or something else
   #inDoubt = false; // whether users were told that it is lost
-  #mostCalls;
   #trouble; // why there is no connection
   #pings = []; // when those were sent that are not answered
   #lastPingMs;
@@ -121,7 +120,7 @@ class Session {
     if (typeof node === 'string' && lease > 0 && this.#places.length > 1) {
       this.#lookout = new Lookout(this.#places.slice(1), this.#options, node, (place) => this.#moveTo(place));
     }
-    this.#mostCalls = link.welcome.calls - 1; // beyond its limit the host would not read a cancel
+    this.#lanes.grant(link.welcome);
     this.#pings = [];
     this.#lastPingMs = this.#lastTickMs = this.#lastHeardMs = performance.now();
     if (link.welcome.resumed) this.#repeatReceipts(link);
@@ -186,16 +185,13 @@ class Session {
    */
   call(call) {
     if (this.#closing) return Promise.reject(new errors.Unavailable('this client is closed'));
-    if (this.#waiting.size >= MOST_WAITING) {
-      return Promise.reject(new errors.Unavailable(`${call.op} did not run: ${MOST_WAITING} calls wait already`));
-    }
     call.madeMs = performance.now();
     call.deadlineMs = call.timeout === undefined ? Infinity : call.madeMs + call.timeout;
     return new Promise((resolve, reject) => {
       call.resolve = resolve;
       call.reject = reject;
-      this.#waiting.add(call);
-      this.#sendWaiting();
+      this.#lanes.add(call);
+      this.#sendWaiting(call);
     });
   }
 
@@ -210,7 +206,8 @@ class Session {
 
   /** Cancels a call: it rejects with Cancelled, or has run already and keeps its answer. */
   cancel(call) {
-    if (this.#waiting.delete(call)) {
+    if (this.#lanes.isWaiting(call)) {
+      this.#lanes.remove(call);
       call.reject(new errors.Cancelled(`${call.op} was cancelled before it was sent`));
     } else if (this.#sent.get(call.number) === call && !call.cancelled) {
       call.cancelled = true;
@@ -227,10 +224,18 @@ class Session {
     this.#sendWaiting();
   }
 
-  #sendWaiting() {
-    for (const call of this.#waiting) {
-      if (!this.#link || this.#sent.size >= this.#mostCalls || this.#link.isFull) return;
-      this.#waiting.delete(call);
+  /**
+   * @param {object} [fresh] a call that has not waited, so that the host judges its deadline
+   */
+  #sendWaiting(fresh) {
+    while (this.#link && this.#welcome && !this.#link.isFull) {
+      const call = this.#lanes.take();
+      if (!call) return;
+      if (call !== fresh && !call.persists && call.deadlineMs < Infinity && performance.now() >= call.deadlineMs) {
+        this.#lanes.remove(call);
+        call.reject(tooLate(call.op));
+        continue;
+      }
       call.number = this.#numbers.next();
       this.#sent.set(call.number, call);
       this.#transmit(call);
@@ -245,9 +250,9 @@ class Session {
       return;
     }
     call.sentMs = performance.now();
-    const { floor, open } = this.#numbers;
+    const { floor, openText } = this.#numbers;
     let body = `{"op":${JSON.stringify(call.op)},"args":${call.args},"call":${call.number},"floor":${floor}`;
-    if (open.length > 0) body += `,"open":[${open}]`;
+    if (openText) body += `,"open":[${openText}]`;
     if (call.holder) body += `,"holder":${JSON.stringify(call.holder)}`;
     if (call.incarnation) body += `,"incarnation":${call.incarnation}`;
     if (call.guard) body += `,"guard":${JSON.stringify(call.guard)}`;
@@ -284,7 +289,7 @@ class Session {
       if (confirm) this.#putBack(call, error);
       else this.#end(call).reject(error);
     }
-    if (this.#waiting.size > 0) this.#sendWaiting();
+    this.#sendWaiting();
   }
 
   #give(call, result, confirm) {
@@ -327,6 +332,7 @@ class Session {
     await this.call({ name, incarnation, holder, op: 'put_back', args: `[${number}]`, persists: true }).catch(() => {});
     if (this.#sent.get(number) === call) this.#end(call);
     call.reject(error);
+    this.#sendWaiting();
   }
 
   /** The host has heard what was sent before that time. */
@@ -342,6 +348,7 @@ class Session {
 
   #end(call) {
     this.#sent.delete(call.number);
+    this.#lanes.remove(call);
     this.#numbers.answered(call.number);
     return call;
   }
@@ -476,13 +483,13 @@ class Session {
 
   /** @param {(call: object) => Error | undefined} why undefined for calls that go on waiting */
   #failWaiting(why) {
-    for (const call of this.#waiting) {
+    this.#lanes.forEachWaiting((call) => {
       const error = why(call);
       if (error) {
-        if (!call.persists || !this.#welcome || this.#closing) this.#waiting.delete(call);
+        if (!call.persists || !this.#welcome || this.#closing) this.#lanes.remove(call);
         call.reject(error);
       }
-    }
+    });
   }
 
   #tick() {
@@ -525,9 +532,9 @@ class Session {
     }
     const { patience } = this.#options;
     this.#failWaiting(({ op, madeMs, deadlineMs }) => {
-      if (now >= deadlineMs) return new errors.Timeout(`the deadline of ${op} passed before it could be sent`);
+      if (now >= deadlineMs) return tooLate(op);
       if (now < madeMs + patience) return undefined;
-      const why = this.#link ? `${this.#mostCalls} earlier calls were not answered` : this.#trouble.message;
+      const why = this.#link ? `${this.#sent.size} earlier calls were not answered` : this.#trouble.message;
       return new errors.Unavailable(`${op} did not run, and was not sent for ${patience} ms: ${why}`);
     });
   }
@@ -580,6 +587,10 @@ class Session {
 /** Ends the session. What the program has not received goes back to its place. */
 function goodbye({ floor, open }) {
   return frame('holdfast.auth', 'close', `{"op":"close","floor":${open[0] ?? floor}}`);
+}
+
+function tooLate(op) {
+  return new errors.Timeout(`the deadline of ${op} passed before it could be sent`);
 }
 
 function receipt({ number }) {
