@@ -306,6 +306,9 @@ public abstract class Call {
         if (toConfirm) {
           each.toConfirm();
         }
+        if (isReplay) {
+          each.markReplay();
+        }
         try {
           each.deliver(result, failure);
         } catch (RuntimeException | Error bug) { // a caller's own handler may run here: the object goes on without it
@@ -360,7 +363,11 @@ public abstract class Call {
 
   /** The other call repeats this one: it gets the same answer, and cancelling it cancels this one. */
   public final void joinedBy(Call other) {
-    other.repeat = repeat;
+    Call last = other;
+    while (last.repeat != null) { // which have joined the other one while it was queued
+      last = last.repeat;
+    }
+    last.repeat = repeat;
     repeat = other;
     other.onCancel(this::cancel);
   }

@@ -107,18 +107,15 @@ final class TurnQueue {
       runTimed(call);
       drain();
       return;
+    } else if (joinsQueued(call)) {
+      return;
     }
     long its = WaitingBytes.of(call.arguments());
     HoldfastException full = lackOfRoom(call, its);
     // A quick object is behind only because it gives way, and must not refuse a burst for that.
     boolean catchesUp = full != null && !turning && !isHeld() && slice != null && !slice.isSlow();
     if (full != null && !catchesUp) {
-      Call original = numbered == null ? null : numbered.get(OverlappingCalls.numberOf(call));
-      if (original != null) { // which is going to run
-        original.joinedBy(call);
-      } else {
-        call.fail(refusals.apply(call, full));
-      }
+      call.fail(refusals.apply(call, full));
       return;
     }
     QueuedCall queuedCall = new QueuedCall(call, its);
@@ -130,6 +127,20 @@ final class TurnQueue {
     } else if (!isBusy()) {
       drainLater();
     }
+  }
+
+  /** On its own, a repeat could be refused or cancelled although its original is going to run. */
+  private boolean joinsQueued(Call repeat) {
+    Call original = numbered == null ? null : numbered.get(OverlappingCalls.numberOf(repeat));
+    boolean joins = original != null && original != repeat && !original.isCancelled() && !original.isAnswered()
+        && original.operation().equals(repeat.operation());
+    if (joins) {
+      original.joinedBy(repeat);
+      if (repeat.mayHaveCopies()) {
+        original.mayBeCopy();
+      }
+    }
+    return joins;
   }
 
   private HoldfastException lackOfRoom(Call call, long its) {
@@ -346,7 +357,7 @@ final class TurnQueue {
       this.call = call;
       this.itsBytes = itsBytes;
       count(itsBytes);
-      if (call.caller().repeatable()) {
+      if (call.caller().repeatable() && call.sender() instanceof Sender.Client && !(call instanceof JoinCall)) {
         numbered = numbered == null ? new HashMap<>(4) : numbered;
         numbered.put(OverlappingCalls.numberOf(call), call);
       }

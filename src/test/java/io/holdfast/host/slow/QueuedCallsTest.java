@@ -1,0 +1,96 @@
+package io.holdfast.host.slow;
+
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.HostPerTest;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A call that is told that it did not run has not, even if it was sent twice. */
+class QueuedCallsTest extends HostPerTest {
+  private final Desk desk = new Desk();
+  private String session;
+
+  public static class Desk {
+    private final Promise<Void> opened = Promise.promise();
+    private int served;
+
+    public Future<Void> pause() {
+      return opened.future();
+    }
+
+    public int serve(String load) {
+      return ++served;
+    }
+  }
+
+  @BeforeEach
+  void deploy() {
+    await(host.deployPlain("desk", desk));
+    session = host.sessions().open(60_000, Future::succeededFuture).id();
+  }
+
+  private PromisedCall serve(long number, long deadlineMs, String load) {
+    PromisedCall call = new PromisedCall(new CallData(CallTarget.of("desk"), "serve",
+        Arguments.positional(Value.of(load)), new Caller(session, "", number, 1), deadlineMs, null, null));
+    host.router().call(call);
+    return call;
+  }
+
+  @Test
+  void cancellingARepeatCancelsItsQueuedOriginal() {
+    objects.call("desk", "pause");
+    serve(1, Call.NO_DEADLINE, "");
+    PromisedCall repeat = serve(1, Call.NO_DEADLINE, "");
+
+    repeat.cancel();
+
+    assertThat(failureOf(repeat.answer())).isInstanceOf(Cancelled.class);
+    desk.opened.complete();
+    assertThat(await(objects.call("desk", "serve", ""))).isEqualTo(Value.of(1));
+  }
+
+  @Test
+  void aRepeatThatTimesOutDoesNotDenyThatItsOriginalHasRun() {
+    await(serve(1, Call.NO_DEADLINE, "").answer());
+    objects.call("desk", "pause");
+
+    assertThat(failureOf(serve(1, host.clock().nowMs(), "").answer())).isInstanceOf(Unknown.class);
+  }
+
+  @Test
+  void queuedCallsHaveALimitInBytesThatSparesOtherObjects() {
+    String load = "x".repeat(1 << 20);
+    long fitting = Runtime.getRuntime().maxMemory() / 4 / load.length();
+    Desk other = new Desk();
+    await(host.deployPlain("other", other));
+    Stream.of("desk", "other").forEach(name -> objects.call(name, "pause"));
+
+    List<Future<Value>> calls = Stream.generate(() -> objects.call("desk", "serve", load)).limit(fitting + 1).toList();
+
+    assertThat(failureOf(calls.get((int) fitting))).isInstanceOf(Unavailable.class).hasMessageContaining("its host");
+    Future<Value> small = objects.call("other", "serve", load);
+    failureOf(objects.call("other", "serve", Arguments.none(), Duration.ZERO)); // so the call before it is queued
+    Stream.of(desk, other).forEach(each -> each.opened.complete());
+    await(small);
+    await(Future.join(calls).otherwiseEmpty());
+    assertThat(calls.stream().filter(Future::succeeded).count()).isEqualTo(desk.served).isGreaterThan(fitting / 2);
+  }
+}
