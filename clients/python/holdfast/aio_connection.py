@@ -246,7 +246,7 @@ class Connection:
                     raise too_late(call)
                 self._start(call)
             except Exception as error:
-                if call is fresh:
+                if fresh is not None and call is fresh:
                     self.session.settle(call)
                     raise
                 self._end(call, error)

@@ -56,9 +56,15 @@ class Lanes:
         excess = len(self._pending) - self.most_calls
         if not 0 <= excess < self.spare_calls:
             return excess < 0
+        if not self.counted and self._are_latest(call.prefix):  # a long pipeline alone is not worth the counting
+            return False
         self._begin_counting()
         lane = self._lanes.get(root_of(call.name))
         return lane is None or len(lane.flying) < FEW_CALLS
+
+    def _are_latest(self, prefix: str) -> bool:
+        latest = list(self._pending.values())[-FEW_CALLS:]  # a copy, because another thread may read answers
+        return [each.prefix for each in latest].count(prefix) == FEW_CALLS
 
     def would_overtake(self, call: Any) -> bool:
         """Whether earlier calls of its object still wait."""

@@ -202,8 +202,10 @@ class Connection:
         if self.closed:
             raise Unavailable("this manager is closed")
         if len(self.session.pending) + len(calls) > self.session.lanes.most_calls:
-            self._start_each(calls)
-            return
+            self._catch_up()
+            if len(self.session.pending) + len(calls) > self.session.lanes.most_calls:
+                self._start_each(calls)
+                return
         now = time.monotonic()
         if now - self.heard > QUIET_S:
             self._catch_up()
