@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.plain.LazyResult;
 import io.holdfast.value.Value;
 import java.io.Serializable;
@@ -121,6 +122,6 @@ public final class FunctionModel {
 
   /** Converts a result to a value. @throws IllegalArgumentException when it has none */
   public Value resultValue(Object object) {
-    return object instanceof Value value ? value : result.toValue(object);
+    return object instanceof Value value ? value : ResultLimit.convert(object, result::toValue);
   }
 }

@@ -3,6 +3,7 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.reference.ReferenceHandler;
@@ -63,7 +64,7 @@ public final class JavaValues {
       return NoneValue.NONE;
     }
     if (object instanceof Value value) {
-      return value;
+      return ResultLimit.countWhole(value);
     }
     ReferenceHandler proxy = ReferenceHandler.behind(object);
     if (proxy != null && !(object instanceof Collection || object instanceof Map)) {

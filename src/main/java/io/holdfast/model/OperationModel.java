@@ -10,6 +10,7 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.LazyHandle;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.binding.RecordForm;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.call.CallVersions;
 import io.holdfast.model.plain.PlainMethod;
@@ -64,6 +65,7 @@ public final class OperationModel {
   private final CallVersions versions;
   private final Parameters parameters;
   private final Conversion result;
+  private final boolean limitsResult;
   private final boolean answersWithData;
   private final boolean triesArguments;
   private final boolean triesResult;
@@ -128,11 +130,18 @@ public final class OperationModel {
             plain != null && plain.isBehindProxy() ? "arg" + i : null)).toList(),
         plain != null && method.isVarArgs());
     result = form.result();
+    limitsResult = plain != null || !isOfHoldfast(method.getDeclaringClass());
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
     triesArguments = isTried && !Arrays.stream(method.getGenericParameterTypes()).allMatch(t -> isPlain(t, variables));
     triesResult = isTried && !isPlain(resultType(method), variables);
     waitParameter = IntStream.range(0, count).filter(i -> parameters().get(i).waits()).findFirst().orElse(-1);
     handle = direct == null ? null : new LazyHandle(direct, count, SPREAD);
+  }
+
+  /** Its results are parts of what the host holds anyway. */
+  private static boolean isOfHoldfast(Class<?> declaration) {
+    return declaration.getName().startsWith("io.holdfast.")
+        && declaration.getProtectionDomain() == OperationModel.class.getProtectionDomain();
   }
 
   private static boolean isPlain(Type type, TypeBindings variables) {
@@ -160,6 +169,7 @@ public final class OperationModel {
     method = null;
     parameters = new Parameters(typeName + "." + name, List.of());
     result = new Conversions(Conversions.TypeUse.ANY).of(Value.class, TypeBindings.emptyBindings());
+    limitsResult = false;
     answersWithData = false;
     triesArguments = false;
     triesResult = false;
@@ -418,9 +428,14 @@ public final class OperationModel {
     return (Object) handle.get().invokeExact(target, parameters.bind(arguments));
   }
 
-  /** Converts what {@link #run} returned to a value. */
+  /**
+   * Converts what {@link #run} returned to a value.
+   *
+   * @throws ResultLimit.Oversized if a user's method has returned too much
+   */
   public Value resultValue(Object object) {
-    return object instanceof Value value ? value : result.toValue(object);
+    return object instanceof Value value ? value
+        : limitsResult ? ResultLimit.convert(object, result::toValue) : result.toValue(object);
   }
 
   /** @throws Failed if a caller in Java would get something else than this result of a strict class */
@@ -430,6 +445,8 @@ public final class OperationModel {
         Value value = RecordForm.checked(sender, () -> resultValue(object));
         report("The result", RoundTrip.lossOnArrival(object, value, result), sender);
       }
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterUndoOf(name);
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", name + " gave a result that cannot be sent: " + e.getMessage()
           + ". The operation had no effect");

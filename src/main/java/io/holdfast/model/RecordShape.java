@@ -9,6 +9,7 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.HiddenProperties;
 import io.holdfast.model.binding.JavaSchemas;
 import io.holdfast.model.binding.LazyHandle;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.StoredKind;
 import io.holdfast.model.binding.UnfitPart;
 import io.holdfast.model.marks.AbsentIfEmpty;
@@ -262,8 +263,9 @@ public final class RecordShape implements Conversion {
       return Value.none();
     }
     Value[] parts = new Value[names.length];
+    ResultLimit limit = ResultLimit.current();
     for (int i = 0; i < parts.length; i++) {
-      parts[i] = value(object, i);
+      parts[i] = limit.count(value(object, i));
     }
     return dict(parts);
   }
@@ -299,8 +301,9 @@ public final class RecordShape implements Conversion {
   @Override
   public Value toKey(Object object) {
     Value[] parts = new Value[names.length];
+    ResultLimit limit = ResultLimit.current();
     for (int i = 0; i < parts.length; i++) {
-      parts[i] = conversions[i].toKey(part(object, i));
+      parts[i] = limit.count(conversions[i].toKey(part(object, i)));
     }
     return Value.tuple(parts);
   }

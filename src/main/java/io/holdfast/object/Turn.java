@@ -13,6 +13,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
@@ -404,6 +405,9 @@ final class Turn {
     Value value;
     try {
       value = live.object.valueOf(call, operation, result);
+    } catch (ResultLimit.Oversized e) {
+      finish(call, null, undos == null ? e.afterRunOf(operation.name()) : undoBecause(e.afterUndoOf(operation.name())));
+      return;
     } catch (RuntimeException e) {
       finishWithoutValue(call, operation, e.getMessage());
       return;

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.object.Failures;
 import io.holdfast.types.pool.ActorVerdict;
 import io.holdfast.types.pool.HostedObject;
@@ -50,6 +51,8 @@ final class Answers {
   private static Value value(Object result, Function<Object, Value> converter) {
     try {
       return converter.apply(result);
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterRunOf("the call");
     } catch (IllegalArgumentException | ClassCastException | StackOverflowError e) {
       throw new Failed("TypeError", "the call has run, but its result cannot be sent: " + (e instanceof
           StackOverflowError ? "it contains itself or is nested too deep" : e.getMessage()));

@@ -276,7 +276,7 @@ final class BeanConversion implements Conversion {
   }
 
   private Value write(ObjectMapper chosen, Object object) {
-    try (TokenBuffer tokens = new TokenBuffer(chosen, false)) {
+    try (TokenBuffer tokens = new CountedTokens(chosen)) {
       (type.isRecordType() ? chosen.writerFor(type) : chosen.writer()).writeValue(tokens, object);
       return valueAt(tokens.asParserOnFirstToken());
     } catch (IOException e) {
@@ -287,7 +287,7 @@ final class BeanConversion implements Conversion {
   /** Writes a bean as the annotations of the property around it say. */
   static Value writeAt(BeanProperty property, JavaType type, Object bean) {
     SerializerProvider provider = MAPPER.getSerializerProviderInstance();
-    try (TokenBuffer tokens = new TokenBuffer(MAPPER, false)) {
+    try (TokenBuffer tokens = new CountedTokens(MAPPER)) {
       JsonSerializer<Object> writer = provider.findValueSerializer(type, property);
       TypeSerializer types = provider.findTypeSerializer(type);
       if (types == null) {
@@ -305,7 +305,8 @@ final class BeanConversion implements Conversion {
   private static Value valueAt(JsonParser in) throws IOException {
     if (in.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT) || in.hasToken(JsonToken.VALUE_NULL)) {
       Object embedded = in.getEmbeddedObject();
-      return JavaValues.toValue(embedded instanceof RawValue raw ? raw.rawValue() : embedded);
+      return embedded instanceof Value counted ? counted
+          : JavaValues.toValue(embedded instanceof RawValue raw ? raw.rawValue() : embedded);
     } else if (!in.hasToken(JsonToken.START_OBJECT)) {
       return JavaValues.toValue(MAPPER.readValue(in, Object.class));
     }

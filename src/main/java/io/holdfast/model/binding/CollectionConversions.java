@@ -87,16 +87,18 @@ final class CollectionConversions {
   }
 
   private static ListValue list(Iterable<?> objects, Conversion item) {
-    List<Value> items = new ArrayList<>(objects instanceof Collection<?> all ? all.size() : 10);
-    objects.forEach(each -> items.add(item.toValue(each)));
+    ResultLimit limit = ResultLimit.current();
+    List<Value> items = new ArrayList<>(limit.capacityFor(objects instanceof Collection<?> all ? all.size() : 10));
+    objects.forEach(each -> items.add(limit.count(item.toValue(each), ResultLimit.ITEM)));
     return new ListValue(items);
   }
 
   /** A list when Python has no such set: because a member is a dict, or because 1 and true are the same there. */
   private static Value set(Set<?> objects, Conversion item) {
-    Set<Value> members = new LinkedHashSet<>(objects.size() * 4 / 3 + 1);
+    ResultLimit limit = ResultLimit.current();
+    Set<Value> members = new LinkedHashSet<>(limit.tableFor(objects.size()));
     try {
-      objects.forEach(each -> members.add(item.toKey(each)));
+      objects.forEach(each -> members.add(limit.count(item.toKey(each), ResultLimit.ENTRY)));
     } catch (UnsuitableValue dict) {
       return list(objects, item);
     }
@@ -144,10 +146,11 @@ final class CollectionConversions {
 
   /** @param item converts the object under a key */
   private static Value dict(Map<?, ?> map, Conversion key, BiFunction<Value, Object, Value> item) {
-    Map<Value, Value> entries = new LinkedHashMap<>(map.size() * 4 / 3 + 1);
+    ResultLimit limit = ResultLimit.current();
+    Map<Value, Value> entries = new LinkedHashMap<>(limit.tableFor(map.size()));
     map.forEach((k, v) -> {
-      Value name = keyOf(k, key);
-      if (entries.put(name, item.apply(name, v)) != null) {
+      Value name = limit.count(keyOf(k, key), ResultLimit.ENTRY);
+      if (entries.put(name, limit.count(item.apply(name, v))) != null) {
         throw new IllegalArgumentException("two keys of a map are equal as values: " + key.toKey(k));
       }
     });
@@ -178,9 +181,10 @@ final class CollectionConversions {
       return array;
     }, array -> {
       int length = Array.getLength(array);
-      List<Value> items = new ArrayList<>(length);
+      ResultLimit limit = ResultLimit.current();
+      List<Value> items = new ArrayList<>(limit.capacityFor(length));
       for (int i = 0; i < length; i++) {
-        items.add(item.toValue(Array.get(array, i)));
+        items.add(limit.count(item.toValue(Array.get(array, i)), ResultLimit.ITEM));
       }
       return new ListValue(items);
     });

@@ -137,8 +137,9 @@ public final class Conversions {
     }
     passesValuesOn |= Value.class.isAssignableFrom(raw) || OPEN.contains(raw);
     if (Value.class.isAssignableFrom(raw)) {
-      return raw == Value.class ? Conversion.of("any value", value -> value, Value.class::cast)
-          : Conversion.of(kind(raw), raw::cast, Value.class::cast);
+      Function<Object, Value> counted = value -> ResultLimit.countWhole((Value) value);
+      return raw == Value.class ? Conversion.of("any value", value -> value, counted)
+          : Conversion.of(kind(raw), raw::cast, counted);
     }
     if (raw == HoldfastException.class) {
       return ErrorConversion.INSTANCE;

@@ -45,6 +45,7 @@ public final class CopyCheck {
 
   private final CopyCheck outer; // null unless this is a trial, whose findings may be dropped
   private final boolean callsReaders; // to recognise caches. Outside a state, such a method may have any effect
+  private final ResultLimit limit = ResultLimit.current();
   private Set<Loss> found = Set.of();
   private Map<Object, Object> compared; // null until it is needed. Fields that are not written may form cycles
   private boolean widens;
@@ -99,6 +100,7 @@ public final class CopyCheck {
   }
 
   private void compare(Object was, Object is, OneField where) {
+    limit.add(ResultLimit.ENTRY);
     if (was == is) {
       return;
     } else if (was == null || is == null) {

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,6 +41,8 @@ final class CopyWatch {
     try {
       if (isContainer()) {
         unsent = besideItems(type);
+      } else if (isPublisher(type)) {
+        warn("does", "nobody subscribes to a publisher inside another value. Return the publisher itself, or a List");
       } else if (BeanReading.mayBeData(declared)) {
         inspect(declared);
       }
@@ -65,6 +68,11 @@ final class CopyWatch {
       return; // a state has a stricter check of its own
     }
     (watch != null ? watch : watches.computeIfAbsent(declared, same -> new CopyWatch(type, declared))).check(object);
+  }
+
+  private static boolean isPublisher(Class<?> type) {
+    return ClassUtil.findRawSuperTypes(type, null, false).stream()
+        .anyMatch(each -> each == Flow.Publisher.class || each.getName().equals("org.reactivestreams.Publisher"));
   }
 
   private boolean isContainer() {

@@ -152,12 +152,16 @@ final class DataObjectConversion implements Conversion {
 
   /** Takes the parts as the getters of a JsonObject give them: an enum has its exact name there. */
   private static Value valueOf(Object json) {
+    ResultLimit limit = ResultLimit.current();
     if (json instanceof JsonObject object) {
+      limit.add(ResultLimit.TABLE);
       Map<Value, Value> entries = new LinkedHashMap<>();
-      object.forEach(each -> entries.put(Value.of(each.getKey()), valueOf(each.getValue())));
+      object.forEach(each -> entries.put(Value.of(each.getKey()),
+          limit.count(valueOf(each.getValue()), ResultLimit.ENTRY)));
       return new DictValue(entries);
     }
-    return json instanceof JsonArray array ? new ListValue(array.stream().map(DataObjectConversion::valueOf).toList())
+    return json instanceof JsonArray array
+        ? new ListValue(array.stream().map(each -> limit.count(valueOf(each), ResultLimit.ITEM)).toList())
         : JavaValues.toValue(json);
   }
 

@@ -198,9 +198,11 @@ public final class HiddenProperties {
         && parts.record(type) instanceof RecordShape record) {
       int[] kept = IntStream.range(0, record.names().size()).filter(i -> !hides(record.names().get(i))).toArray();
       return object -> {
-        Map<Value, Value> entries = new LinkedHashMap<>();
+        ResultLimit limit = ResultLimit.current();
+        Map<Value, Value> entries = new LinkedHashMap<>(limit.tableFor(kept.length));
         List<String> names = record.names();
-        IntStream.of(kept).forEach(i -> entries.put(Value.of(names.get(i)), record.value(object, i)));
+        IntStream.of(kept).forEach(i -> entries.put(Value.of(names.get(i)),
+            limit.count(record.value(object, i), ResultLimit.ENTRY)));
         return new DictValue(entries);
       };
     } else if (!type.isEnumImplType() && parts.orNull(() -> parts.of(type)) != null && parts.isBean(type)) {
@@ -214,9 +216,14 @@ public final class HiddenProperties {
 
   private Map<?, ?> shownEntries(Map<?, ?> map) {
     Object unwanted = filter == null ? new Object() : ClassUtil.createInstance(filter, true);
-    Map<?, ?> shown = new LinkedHashMap<>(map);
-    shown.entrySet().removeIf(each -> IgnorePropertiesUtil.shouldIgnore(each.getKey(), ignored, included)
-        || unwanted.equals(each.getValue()));
+    ResultLimit limit = ResultLimit.current();
+    Map<Object, Object> shown = new LinkedHashMap<>(limit.tableFor(map.size()));
+    map.forEach((key, item) -> {
+      limit.add(2 * ResultLimit.ENTRY); // a view makes its keys and items, too
+      if (!IgnorePropertiesUtil.shouldIgnore(key, ignored, included) && !unwanted.equals(item)) {
+        shown.put(key, item);
+      }
+    });
     return shown;
   }
 

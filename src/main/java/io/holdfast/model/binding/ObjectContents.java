@@ -106,12 +106,14 @@ public final class ObjectContents {
   }
 
   private static int ofItems(int size, Iterable<?> items, int depth, int most) {
+    ResultLimit limit = ResultLimit.current();
     int hash = size;
     int count = 0;
     for (Object item : items) {
       if (count++ == most) {
         break;
       }
+      limit.add(ResultLimit.ENTRY);
       hash = 31 * hash + fingerprint(item, depth - 1, most);
     }
     return hash;

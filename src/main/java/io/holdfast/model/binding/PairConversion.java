@@ -38,7 +38,9 @@ record PairConversion(Class<?> type, Conversion first, Conversion second) implem
   @Override
   public Value toValue(Object object) {
     Map.Entry<?, ?> entry = (Map.Entry<?, ?>) object;
-    return entry == null ? Value.none() : Value.tuple(first.toValue(entry.getKey()), second.toValue(entry.getValue()));
+    ResultLimit limit = ResultLimit.current();
+    return entry == null ? Value.none()
+        : Value.tuple(limit.count(first.toValue(entry.getKey())), limit.count(second.toValue(entry.getValue())));
   }
 
   /** The values in an {@code entrySet()} keep their form. If one is a list or a dict, the set becomes a list. */

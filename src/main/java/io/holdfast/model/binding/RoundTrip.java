@@ -60,6 +60,14 @@ public final class RoundTrip {
    * @return what the receiver would get differently; null for nothing
    */
   public static String lossOnArrival(Object object, Value value, Conversion conversion) {
+    try {
+      return ResultLimit.convert(object, same -> compareWithCopy(object, value, conversion));
+    } catch (ResultLimit.Oversized unchecked) { // a field that is not sent may be a view of any size
+      return null;
+    }
+  }
+
+  private static String compareWithCopy(Object object, Value value, Conversion conversion) {
     Object copy;
     try {
       copy = conversion.toJava(value);

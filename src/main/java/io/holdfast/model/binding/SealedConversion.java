@@ -130,6 +130,7 @@ final class SealedConversion implements Conversion {
       throw new IllegalArgumentException("the annotations of " + object.getClass().getName() + " leave no room for "
           + "the entry 'type' of its sealed interface; remove them, or mark the interface @JsonTypeInfo");
     }
+    ResultLimit.current().add(ResultLimit.TABLE + (long) ResultLimit.ENTRY * record.entries().size());
     entries.putAll(record.entries());
     return new DictValue(entries);
   }

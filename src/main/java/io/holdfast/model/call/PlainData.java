@@ -1,6 +1,7 @@
 package io.holdfast.model.call;
 
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonArray;
@@ -32,8 +33,8 @@ final class PlainData {
   static Optional<Value> read(Callable<?> field) {
     try {
       Object content = field.call();
-      return new PlainData().isPlain(content, PlainAttributes.DEEPEST) ? Optional.of(JavaValues.toValue(content))
-          : Optional.empty();
+      return new PlainData().isPlain(content, PlainAttributes.DEEPEST)
+          ? Optional.of(ResultLimit.convert(content, JavaValues::toValue)) : Optional.empty();
     } catch (Exception | StackOverflowError unreadable) {
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.Operation;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -121,7 +122,9 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
       return itself(overload);
     }
     try {
-      return form.result().toValue(result);
+      return ResultLimit.convert(result, form.result()::toValue);
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterRunOf(form.name());
     } catch (IllegalArgumentException noCopy) {
       return itself(overload);
     }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceNames;
@@ -188,7 +189,7 @@ final class ListenerTable {
       return;
     }
     try {
-      ListValue values = ofEvents.apply(() -> event.write(arguments));
+      ListValue values = ofEvents.apply(() -> ResultLimit.convert(arguments, event::write));
       long weight = Weight.of(values, LARGEST_EVENT + 1);
       if (weight > LARGEST_EVENT) {
         throw new IllegalArgumentException("it has more than " + LARGEST_EVENT + " bytes, the limit; send it in parts");
