@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.object.ObjectOperations.BatchCall;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -225,6 +226,8 @@ final class CallBatch {
     }
     try {
       return step.operation().resultValue(answer);
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterUndoOf(step.operation().name());
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", "it gave a result that has no value: " + e.getMessage());
     }

@@ -29,6 +29,7 @@ import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.call.Author;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.overview.ChangedEntries;
@@ -96,6 +97,8 @@ final class Commit {
     Value result;
     try {
       result = operation.resultValue(returned);
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterUndoOf(operation.name());
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", operation.name() + " gave a result that has no value: " + e.getMessage()
           + ". The operation had no effect");

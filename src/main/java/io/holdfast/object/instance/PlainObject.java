@@ -9,6 +9,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.MethodThreads;
@@ -173,6 +174,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
   private static Object copyOf(Object result, OperationModel operation, ReferenceScope scope) {
     try {
       return scope.apply(() -> operation.resultValue(result));
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterRunOf(operation.name()); // a second attempt might find only the rest of an Iterable
     } catch (RuntimeException | StackOverflowError noValue) {
       return result; // its turn says why
     }
