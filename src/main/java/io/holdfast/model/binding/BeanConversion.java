@@ -302,7 +302,7 @@ final class BeanConversion implements Conversion {
   }
 
   /** Most properties are in the buffer as values already, so a Java map in between would only cost time. */
-  private static Value valueAt(JsonParser in) throws IOException {
+  static Value valueAt(JsonParser in) throws IOException {
     if (in.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT) || in.hasToken(JsonToken.VALUE_NULL)) {
       Object embedded = in.getEmbeddedObject();
       return embedded instanceof Value counted ? counted

@@ -85,7 +85,13 @@ final class BeanProperties extends NopAnnotationIntrospector {
     AnnotatedMember getter = property.getAccessor();
     JavaType declared = property.getPrimaryType();
     JavaType named = reads ? BeanReading.readAs(getter, declared) : declared;
-    if (named.equals(declared)) {
+    ItemAnnotations items = itemAnnotations(getter, declared);
+    if (items != null && !items.hasUsualForm(parts, reads)) {
+      items.conversion(parts, reads);
+      parts.noteNewerKind();
+      warnOfIgnored(getter, false);
+      return;
+    } else if (named.equals(declared)) {
       parts.of(declared);
     } else if (parts.orNull(() -> parts.of(declared)) == null) {
       parts.noteNewerKind();
@@ -94,14 +100,27 @@ final class BeanProperties extends NopAnnotationIntrospector {
     if (HiddenProperties.of(getter, declared) != null) {
       parts.noteSecondForm();
     }
-    JsonSerialize mark = getter.getAnnotation(JsonSerialize.class);
-    JsonDeserialize reader = getter.getAnnotation(JsonDeserialize.class);
-    if (mark != null && (mark.contentUsing() != JsonSerializer.None.class
-        || mark.keyUsing() != JsonSerializer.None.class || mark.contentConverter() != Converter.None.class)
-        || reader != null && reader.converter() != undoingConverter(getter)) {
-      // Stored values do not show whether these were applied to them.
-      OneWarning.log(BeanProperties.class, "On " + getter.getFullName() + ", a serializer for items or keys has no "
-          + "effect, nor has a converter that only reads. Convert the whole property with 'using'.");
+    warnOfIgnored(getter, ItemAnnotations.areOn(getter));
+  }
+
+  /** Null if it has none, or if another annotation hides parts of its items. */
+  private static ItemAnnotations itemAnnotations(AnnotatedMember property, JavaType type) {
+    return ItemAnnotations.areOn(property, type) && HiddenProperties.of(property, type) == null
+        ? new ItemAnnotations(property, type) : null;
+  }
+
+  /** Stored values do not show whether these annotations were applied to them. */
+  private static void warnOfIgnored(AnnotatedMember property, boolean ignoresItemAnnotations) {
+    JsonSerialize writer = property.getAnnotation(JsonSerialize.class);
+    JsonDeserialize reader = property.getAnnotation(JsonDeserialize.class);
+    if (ignoresItemAnnotations) {
+      OneWarning.log(BeanProperties.class, "On " + property.getFullName() + ", contentUsing and keyUsing have no "
+          + "effect on items and keys that convert without them. Convert the whole property with 'using'.");
+    }
+    if (writer != null && writer.contentConverter() != Converter.None.class || reader != null
+        && (reader.contentConverter() != Converter.None.class || reader.converter() != undoingConverter(property))) {
+      OneWarning.log(BeanProperties.class, "On " + property.getFullName() + ", a converter for items has no effect, "
+          + "nor has one that only reads. Convert the whole property with 'using'.");
     }
   }
 
@@ -191,6 +210,14 @@ final class BeanProperties extends NopAnnotationIntrospector {
         return null;
       }
       Conversions parts = new Conversions(use, each -> use == Conversions.TypeUse.ANY && RemoteTypes.isRemote(each));
+      ItemAnnotations items = itemAnnotations((AnnotatedMember) property, type);
+      boolean reads = use == Conversions.TypeUse.ANY;
+      // requireValue sees no records, and no property without a getter.
+      warnOfIgnored((AnnotatedMember) property,
+          items == null ? ItemAnnotations.areOn(property) : items.hasUsualForm(parts, reads));
+      if (items != null) {
+        return items.conversion(parts, reads);
+      }
       HiddenProperties hidden = HiddenProperties.of((AnnotatedMember) property, type);
       return hidden == null ? parts.of(type) : hidden.in(type, parts);
     }

@@ -172,6 +172,10 @@ public final class Conversions {
 
   /** Returns null unless the type is an Optional, an array, a map or a collection. */
   Conversion container(JavaType type, Function<JavaType, Conversion> contents) {
+    return container(type, this::key, contents);
+  }
+
+  Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys, Function<JavaType, Conversion> contents) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
       return optional(contents.apply(type.containedTypeOrUnknown(0)));
@@ -182,7 +186,7 @@ public final class Conversions {
     if (Map.class.isAssignableFrom(raw)) {
       JavaType[] parts = type.findTypeParameters(Map.class);
       JavaType key = part(parts, 0);
-      Conversion keys = key(key);
+      Conversion keys = ofKeys.apply(key);
       Conversion items = contents.apply(part(parts, 1));
       Conversion map = CollectionConversions.map(type, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)),
@@ -301,7 +305,7 @@ public final class Conversions {
         instanceof BeanConversion;
   }
 
-  private Conversion key(JavaType type) {
+  Conversion key(JavaType type) {
     Conversion key = of(type);
     if (Map.class.isAssignableFrom(type.getRawClass()) || type.getRawClass() == JsonObject.class
         || isBean(type) || !type.isEnumType() && DataObjectConversion.isOne(type.getRawClass())
