@@ -137,8 +137,9 @@ public final class Conversions {
     }
     passesValuesOn |= Value.class.isAssignableFrom(raw) || OPEN.contains(raw);
     if (Value.class.isAssignableFrom(raw)) {
-      return raw == Value.class ? Conversion.of("any value", value -> value, Value.class::cast)
-          : Conversion.of(kind(raw), raw::cast, Value.class::cast);
+      Function<Object, Value> counted = value -> ResultLimit.countWhole((Value) value);
+      return raw == Value.class ? Conversion.of("any value", value -> value, counted)
+          : Conversion.of(kind(raw), raw::cast, counted);
     }
     if (raw == HoldfastException.class) {
       return ErrorConversion.INSTANCE;
@@ -171,6 +172,10 @@ public final class Conversions {
 
   /** Returns null unless the type is an Optional, an array, a map or a collection. */
   Conversion container(JavaType type, Function<JavaType, Conversion> contents) {
+    return container(type, this::key, contents);
+  }
+
+  Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys, Function<JavaType, Conversion> contents) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
       return optional(contents.apply(type.containedTypeOrUnknown(0)));
@@ -181,7 +186,7 @@ public final class Conversions {
     if (Map.class.isAssignableFrom(raw)) {
       JavaType[] parts = type.findTypeParameters(Map.class);
       JavaType key = part(parts, 0);
-      Conversion keys = key(key);
+      Conversion keys = ofKeys.apply(key);
       Conversion items = contents.apply(part(parts, 1));
       Conversion map = CollectionConversions.map(type, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)),
@@ -300,7 +305,7 @@ public final class Conversions {
         instanceof BeanConversion;
   }
 
-  private Conversion key(JavaType type) {
+  Conversion key(JavaType type) {
     Conversion key = of(type);
     if (Map.class.isAssignableFrom(type.getRawClass()) || type.getRawClass() == JsonObject.class
         || isBean(type) || !type.isEnumType() && DataObjectConversion.isOne(type.getRawClass())
