@@ -11,17 +11,19 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Netty reads no socket for up to a second while it has tasks, so an object cannot give way by queueing a task. But
  * a timer runs only after the sockets were read. So a round begins with a timer when the loop has no other task, or
- * without one when the other tasks have had their share.
+ * without one when the other tasks have had their share. It may last as long as they have run.
  */
 final class LoopRounds {
   /** For so long an object runs calls before it gives way. */
   static final long SLICE_MS = 4;
   private static final long SHARE_OF_OTHERS_MS = 2 * SLICE_MS;
+  private static final long LONGEST_ROUND_MS = 100;
   private static final FastThreadLocal<LoopRounds> OF_THREAD = new FastThreadLocal<>();
 
   private final SingleThreadEventExecutor loop;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean isPlanned;
+  private long plannedMs;
 
   private LoopRounds(SingleThreadEventExecutor loop) {
     this.loop = loop;
@@ -46,24 +48,26 @@ final class LoopRounds {
   private void plan() {
     isPlanned = !waiting.isEmpty();
     if (isPlanned) {
-      awaitOthers(Time.MACHINE.nowMs() + SHARE_OF_OTHERS_MS);
+      plannedMs = Time.MACHINE.nowMs();
+      awaitOthers();
     }
   }
 
-  private void awaitOthers(long untilMs) {
+  private void awaitOthers() {
     loop.execute(() -> {
       if (loop.pendingTasks() == 0 && !loop.isShuttingDown()) {
         loop.schedule(this::runRound, 0, TimeUnit.MILLISECONDS);
-      } else if (Time.MACHINE.nowMs() >= untilMs) {
+      } else if (Time.MACHINE.nowMs() - plannedMs >= SHARE_OF_OTHERS_MS) {
         runRound();
       } else {
-        awaitOthers(untilMs);
+        awaitOthers();
       }
     });
   }
 
   private void runRound() {
-    long untilMs = Time.MACHINE.nowMs() + SLICE_MS;
+    long nowMs = Time.MACHINE.nowMs();
+    long untilMs = nowMs + Math.max(SLICE_MS, Math.min(nowMs - plannedMs, LONGEST_ROUND_MS));
     try {
       do {
         waiting.remove().run();

@@ -12,10 +12,17 @@ final class TimeSlice {
   private long spentMs;
   private int calls;
   private int slowInARow;
+  private int slowMessages; // in a row
 
   void charge(long ms) {
     spentMs += ms;
     calls = Math.min(calls + 1, FEW_CALLS);
+  }
+
+  /** An object that many actors send to must keep up with all of them, so only a series of slow messages counts. */
+  void chargeMessage(long ms) {
+    slowMessages = ms == 0 ? 0 : Math.min(slowMessages + 1, FEW_CALLS);
+    charge(slowMessages == FEW_CALLS ? ms : 0);
   }
 
   boolean isOver() {

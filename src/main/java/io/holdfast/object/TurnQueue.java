@@ -164,7 +164,12 @@ final class TurnQueue {
     } else {
       long beganMs = live.host.clock().nowMs();
       runner.accept(call);
-      charge(live.host.clock().nowMs() - beganMs);
+      long tookMs = live.host.clock().nowMs() - beganMs;
+      if (call.sender() instanceof Sender.Outbox) {
+        slice.chargeMessage(tookMs);
+      } else {
+        slice.charge(tookMs);
+      }
     }
   }
 
