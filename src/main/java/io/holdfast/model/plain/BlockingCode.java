@@ -64,20 +64,20 @@ public final class BlockingCode {
   /** Whether any method may block. All of them then leave the event loop, because they may share a lock. */
   public boolean blocks() {
     if (blocks == null) {
-      List<Method> methods = publicMethods();
-      List<String> used = lineage.stream().flatMap(each -> UsedMembers.ofAllClasses(each).stream()).toList();
-      // A class that uses Vert.x shares its fields with its callbacks, and moves its blocking code by itself.
-      boolean usesVertx = methods.stream().anyMatch(each -> each.getReturnType() == Future.class)
-          || used.stream().anyMatch(each -> each.matches("io/vertx/core/(Vertx|Context|Future)\\..*"));
-      blocks = !usesVertx && (used.stream().anyMatch(BLOCKING_MEMBER.asPredicate()) || methods.stream()
-          .flatMap(each -> Stream.of(each.getExceptionTypes())).map(Class::getName).anyMatch(OF_BLOCKING::contains));
+      blocks = guess();
     }
     return blocks;
   }
 
-  private List<Method> publicMethods() {
-    return Stream.of(lineage.get(0).getMethods())
+  private boolean guess() {
+    List<Method> methods = Stream.of(lineage.get(0).getMethods())
         .filter(each -> !each.isBridge() && each.getDeclaringClass() != Object.class).toList();
+    List<String> used = lineage.stream().flatMap(each -> UsedMembers.ofAllClasses(each).stream()).toList();
+    // A class that uses Vert.x shares its fields with its callbacks, and moves its blocking code by itself.
+    boolean usesVertx = methods.stream().anyMatch(each -> each.getReturnType() == Future.class)
+        || used.stream().anyMatch(each -> each.matches("io/vertx/core/(Vertx|Context|Future)\\..*"));
+    return !usesVertx && (used.stream().anyMatch(BLOCKING_MEMBER.asPredicate()) || methods.stream()
+        .flatMap(each -> Stream.of(each.getExceptionTypes())).map(Class::getName).anyMatch(OF_BLOCKING::contains));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class BlockingCode {
     List<UsedMembers.MethodBody> bodies = lineage.stream().flatMap(each -> UsedMembers.byMethod(each).stream())
         .filter(body -> !body.method().startsWith("<") && !harmless.contains(body.method().split("\\(")[0])).toList();
     List<String> used = bodies.stream().flatMap(body -> body.members().stream()).toList();
-    return !lineage.isEmpty() && !blocks() && used.stream().noneMatch(HANDS_OFF.asPredicate())
+    return !lineage.isEmpty() && !(isKnown() ? blocks : guess()) && used.stream().noneMatch(HANDS_OFF.asPredicate())
         && (used.stream().anyMatch(BLOCKING_MEMBER.asPredicate().or(ALSO_SUSPECT.asPredicate()))
             || instance != null && lineage.stream().flatMap(each -> Stream.of(each.getDeclaredFields()))
                 .anyMatch(field -> holdsBlockingProxy(instance, field)));

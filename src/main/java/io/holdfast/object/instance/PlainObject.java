@@ -334,8 +334,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
     Object own = instance;
     ownModel().operations().stream().map(OperationModel::plain).filter(Objects::nonNull).limit(1)
         .map(PlainMethod::blocking).filter(code -> !onWorker && host().codeContext() != null && code.isUnexamined())
-        .forEach(code -> OwnThreads.HOST.run(host().codeContext(), () -> code.isSuspect(own)).onSuccess(isSuspect -> {
-          if (isSuspect) {
+        .forEach(code -> OwnThreads.HOST.executor().execute(() -> {
+          if (code.isSuspect(own)) {
             LoopBlocking.warnOfSuspicion(loggedName(), own.getClass());
           }
         }));
