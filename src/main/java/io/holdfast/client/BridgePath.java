@@ -10,7 +10,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
-import io.holdfast.model.call.WaitingBytes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -63,7 +62,8 @@ public final class BridgePath implements CallPath {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MOST_CALLS = 100_000;
   private static final int RESERVED_CALLS = 10_000; // beyond those, for the objects that do not have most of them
-  private static final long MOST_UNSENT_BYTES = 64 << 20;
+  private static final long MOST_UNSENT_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+  private static final int ARRIVALS_AT_ONCE = 4_096;
   private static final long GRACE_MS = 2_000;
   private static final long GOODBYE_MS = 2_000;
   private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
@@ -80,7 +80,7 @@ public final class BridgePath implements CallPath {
     private boolean cancelled;
 
     private PendingCall(Call call, long number, long madeMs) {
-      super(call.target(), call.arguments(), true);
+      super(call.target(), true);
       this.call = call;
       this.number = number;
       this.madeMs = madeMs;
@@ -110,7 +110,7 @@ public final class BridgePath implements CallPath {
 
   // on the context
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
-  private final CallLanes<PendingCall> lanes; // the same calls
+  private final CallLanes<PendingCall> lanes = new CallLanes<>(); // the same calls
   private final Receipts receipts = new Receipts();
   private BridgeLink link; // null while there is no connection
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
@@ -142,7 +142,6 @@ public final class BridgePath implements CallPath {
     this.address = address;
     this.connected = connected;
     dialer = new BridgeDialer(context, address);
-    lanes = new CallLanes<>(WaitingBytes.ofClients(context.owner()));
   }
 
   /**
@@ -308,8 +307,11 @@ public final class BridgePath implements CallPath {
 
   private void arrive() {
     arrivalWaits.set(false);
-    for (Call call = arriving.poll(); call != null; call = arriving.poll()) {
-      accept(call);
+    for (int left = ARRIVALS_AT_ONCE; left > 0 && !arriving.isEmpty(); left--) {
+      accept(arriving.remove());
+    }
+    if (!arriving.isEmpty() && arrivalWaits.compareAndSet(false, true)) { // pings and answers need the loop, too
+      context.nettyEventLoop().execute(this::arrive);
     }
   }
 
@@ -369,8 +371,7 @@ public final class BridgePath implements CallPath {
         && (lanes.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
       return new Unavailable(call + " did not run: " + MOST_CALLS + " calls of this client wait already");
     }
-    return lanes.hasMemoryFor(waiting) || call instanceof ClientCall ofProgram && ofProgram.request().persists() ? null
-        : lanes.lackOfMemory(call);
+    return null;
   }
 
   private Unavailable notConnected(Call call) {

@@ -1,10 +1,6 @@
 package io.holdfast.client;
 
-import io.holdfast.error.HoldfastException;
-import io.holdfast.model.Arguments;
-import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
-import io.holdfast.model.call.WaitingBytes;
 import io.holdfast.model.reference.ReferenceNames;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,7 +16,6 @@ final class CallLanes<T extends CallLanes.LaneCall> {
   /** An object with fewer calls in flight may use the spare places. */
   private static final int FEW = 64;
 
-  private final WaitingBytes memory;
   private final Map<String, ObjectLane> lanes = new HashMap<>();
   private final Set<LaneCall> waiting = new LinkedHashSet<>();
   private final Set<ObjectLane> overtaking = new LinkedHashSet<>(); // their next calls may use a spare place
@@ -31,14 +26,12 @@ final class CallLanes<T extends CallLanes.LaneCall> {
   /** One call, from {@link #add} to {@link #remove}. */
   static class LaneCall {
     private final String object;
-    private final long bytes;
     private final int places;
     private ObjectLane lane;
     private boolean isInFlight;
 
-    LaneCall(CallTarget target, Arguments arguments, boolean takesPlace) {
+    LaneCall(CallTarget target, boolean takesPlace) {
       object = ReferenceNames.rootOf(target.name());
-      bytes = WaitingBytes.of(arguments);
       places = takesPlace ? 1 : 0;
     }
   }
@@ -47,25 +40,11 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     private Set<LaneCall> waiting = Set.of();
     private int calls;
     private int inFlight;
-    private long bytes;
-  }
-
-  CallLanes(WaitingBytes memory) {
-    this.memory = memory;
   }
 
   void setPlaces(long usualPlaces, long sparePlaces) {
     usual = usualPlaces;
     spare = sparePlaces;
-  }
-
-  boolean hasMemoryFor(LaneCall call) {
-    ObjectLane lane = lanes.get(call.object);
-    return memory.admits(call.bytes, lane == null ? 0 : lane.bytes);
-  }
-
-  HoldfastException lackOfMemory(Call call) {
-    return memory.refusal(call, "its caller");
   }
 
   /** How many calls of the same object are unanswered. */
@@ -80,8 +59,6 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     ObjectLane lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
     call.lane = lane;
     lane.calls++;
-    lane.bytes += call.bytes;
-    memory.add(call.bytes);
     if (canSend && waiting.isEmpty() && fits(call, usual)) {
       setInFlight(call, true);
       return true;
@@ -121,8 +98,6 @@ final class CallLanes<T extends CallLanes.LaneCall> {
       stopWaiting(call);
     }
     call.lane = null;
-    lane.bytes -= call.bytes;
-    memory.add(-call.bytes);
     if (--lane.calls == 0) {
       lanes.remove(call.object);
     }

@@ -24,6 +24,7 @@ import io.holdfast.value.BoolValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.OlderHost;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -45,12 +46,14 @@ import java.util.function.Function;
  */
 final class CallMaker {
   private static final long PERSISTENCE_MS = 250; // between attempts to do what must be done
+  private static final long SMALL_CALL_BYTES = 1_024;
 
   /** The open watches, which end with the client. */
   final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
   private final Vertx vertx;
   private final CallPath path;
+  private final CallMemory.ClientsMemory clientsMemory;
   private final CallNumbers numbers = new CallNumbers();
   private final CallWindow window; // null if nothing keeps answers, or if the path has its own
   private final LostHolds lostHolds;
@@ -62,8 +65,8 @@ final class CallMaker {
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
     this.path = path;
-    window = path.isLocal() && path.repeats()
-        ? new CallWindow(this, WaitingBytes.ofClients(vertx)).closedUntil(path.opened()) : null;
+    clientsMemory = CallMemory.ClientsMemory.of(vertx);
+    window = path.isLocal() && path.repeats() ? new CallWindow(this).closedUntil(path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
@@ -97,17 +100,43 @@ final class CallMaker {
     long deadline = deadline(terms, wait);
     TraceContext trace = trace(type, operation, promise);
     Origin origin = Origin.current();
-    inOrder(reference.held(), arguments, passed, deadline, promise, complete -> begin(new CallRequest(reference,
+    CallMemory memory = persists ? CallMemory.UNCOUNTED : admit(reference.name(), operation, arguments, promise);
+    inOrder(reference.held(), arguments, passed, deadline, promise, memory, complete -> begin(new CallRequest(reference,
         reference.begin(), operation, complete, !wait.isNone(), persists, holder, terms, deadline, converter, origin,
-        trace, promise)));
+        trace, promise, memory)));
     return promise.future();
   }
 
-  /** Sends a call when its references are ready, and the calls before it are sent. */
+  /**
+   * Counts the heap of a new call, or fails it if there is no room. A single host in this JVM has its own limit, which
+   * comes too late only for large calls from other threads.
+   */
+  CallMemory admit(String object, String operation, Arguments arguments, Promise<?> answer) {
+    long bytes = WaitingBytes.of(arguments);
+    if (window == null && path.isLocal() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
+      return CallMemory.UNCOUNTED;
+    }
+    CallMemory taken = clientsMemory.take(object, bytes);
+    if (taken == null) {
+      answer.fail(clientsMemory.refusal(object.isEmpty() ? operation : object + "." + operation));
+    }
+    return taken;
+  }
+
+  /**
+   * Sends a call when its references are ready, and the calls before it are sent.
+   *
+   * @param memory null if the call was not {@linkplain #admit admitted}
+   */
   void inOrder(HeldCalls earlier, Arguments arguments, PassedReferences passed, long deadline, Promise<?> answer,
-      Consumer<Arguments> send) {
+      CallMemory memory, Consumer<Arguments> send) {
     boolean passes = passed != null && !passed.isEmpty();
-    if (!passes && earlier.isEmpty()) {
+    if (memory == null) {
+      if (passes) {
+        passed.settle();
+      }
+      return;
+    } else if (!passes && earlier.isEmpty()) {
       send.accept(arguments);
       return;
     }
@@ -125,9 +154,12 @@ final class CallMaker {
         late.stop();
       }
       if (ready.failed()) {
+        memory.free();
         answer.tryFail(HoldfastException.ofCallNotMade(ready.cause()));
       } else if (isHeld.getAndSet(false)) {
         send.accept(passes ? passed.in(arguments) : arguments);
+      } else {
+        memory.free();
       }
     });
     if (passes) {

@@ -20,8 +20,9 @@ final class CallNumbers {
 
   private static final long[] NONE = {};
 
-  private final BitSet answered = new BitSet(); // from the floor on
-  private int behind; // how many bits are set
+  private BitSet answered = new BitSet();
+  private long first = 1; // the number of bit 0
+  private int behind; // how many bits are set above the floor
   private long[] open = NONE; // ascending; never changed, as calls under way hold it
   private long floor = 1;
   private long next = 1;
@@ -47,7 +48,7 @@ final class CallNumbers {
     } else if (number == floor) {
       raiseFloor();
     } else {
-      answered.set((int) (number - floor));
+      answered.set((int) (number - first));
       behind++;
     }
     while (behind > MOST_BEHIND && open.length < MOST_OPEN) {
@@ -69,19 +70,16 @@ final class CallNumbers {
 
   /** To the next number without an answer. */
   private void raiseFloor() {
-    int run = answered.nextClearBit(1);
+    int at = (int) (floor - first);
+    int run = answered.nextClearBit(at + 1) - at;
     floor += run;
     behind -= run - 1;
-    shift(run);
-  }
-
-  /** Bit 0 is the floor's own: always clear after a shift. */
-  private void shift(int by) {
-    if (answered.isEmpty()) {
-      return;
+    if (behind == 0) {
+      answered.clear();
+      first = floor;
+    } else if (at + run > answered.length() / 2) { // a shift at each step would take quadratic time
+      answered = answered.get(at + run, answered.length());
+      first = floor;
     }
-    BitSet rest = answered.get(by, Math.max(by, answered.length()));
-    answered.clear();
-    answered.or(rest);
   }
 }

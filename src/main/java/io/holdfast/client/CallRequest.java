@@ -25,18 +25,18 @@ import java.util.function.Function;
  */
 record CallRequest(Reference at, long order, String operation, Arguments arguments, boolean waits, boolean persists,
     Caller holder, CallTerms terms, long deadlineMs, Function<Value, ?> converter, Origin origin, TraceContext trace,
-    Promise<Object> promise) {
+    Promise<Object> promise, CallMemory memory) {
 
   /** A request of a program that gives the target itself, and converts the result itself. It may wait. */
   static CallRequest plain(String operation, Arguments arguments, boolean persists, Caller holder, long deadlineMs,
       Origin origin, TraceContext trace, Promise<Object> promise) {
     return new CallRequest(null, Reference.LAST, operation, arguments, true, persists, holder, CallTerms.NONE,
-        deadlineMs, null, origin, trace, promise);
+        deadlineMs, null, origin, trace, promise, CallMemory.UNCOUNTED);
   }
 
-  CallRequest with(CallTerms other) {
-    return other == terms ? this : new CallRequest(at, order, operation, arguments, waits, persists, holder, other,
-        deadlineMs, converter, origin, trace, promise);
+  CallRequest with(CallTerms other, CallMemory taken) {
+    return new CallRequest(at, order, operation, arguments, waits, persists, holder, other, deadlineMs, converter,
+        origin, trace, promise, taken);
   }
 
   /** Another call is made for it. See {@link Reference#begin}. */
@@ -54,6 +54,7 @@ record CallRequest(Reference at, long order, String operation, Arguments argumen
   }
 
   void fail(HoldfastException failure) {
+    memory.free();
     promise.tryFail(failure);
   }
 }

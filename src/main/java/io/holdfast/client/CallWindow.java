@@ -1,10 +1,9 @@
 package io.holdfast.client;
 
-import io.vertx.core.Future;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.model.CallTarget;
-import io.holdfast.model.call.WaitingBytes;
+import io.vertx.core.Future;
 import java.util.List;
 
 /**
@@ -27,7 +26,7 @@ final class CallWindow {
     final long deadlineMs;
 
     WindowCall(CallTarget target, CallRequest request, long deadlineMs) {
-      super(target, request.arguments(), !request.waits());
+      super(target, !request.waits());
       this.target = target;
       this.request = request;
       this.deadlineMs = deadlineMs;
@@ -40,13 +39,12 @@ final class CallWindow {
 
   private final CallMaker calls;
   // guarded by this
-  private final CallLanes<WindowCall> lanes;
+  private final CallLanes<WindowCall> lanes = new CallLanes<>();
   private boolean sending; // some thread sends those that have waited
   private boolean willSweep;
 
-  CallWindow(CallMaker calls, WaitingBytes memory) {
+  CallWindow(CallMaker calls) {
     this.calls = calls;
-    lanes = new CallLanes<>(memory);
     lanes.setPlaces(WIDTH, SPARE);
   }
 
@@ -61,25 +59,20 @@ final class CallWindow {
     return this;
   }
 
-  /** Sends the call now or later, on any thread, or refuses it. */
+  /** Sends the call now or later, on any thread. */
   void enter(WindowCall call) {
-    boolean isAdmitted;
     boolean goesNow;
     synchronized (this) {
-      isAdmitted = call.request.persists() || lanes.hasMemoryFor(call);
-      goesNow = isAdmitted && lanes.add(call, !sending);
-      if (isAdmitted && !goesNow && !beginSending()) {
+      goesNow = lanes.add(call, !sending);
+      if (!goesNow && !beginSending()) {
         planSweep();
         return;
       }
     }
     if (goesNow) {
       calls.send(calls.callOf(call));
-    } else if (isAdmitted) {
-      sendWaiting();
     } else {
-      ClientCall refused = calls.callOf(call);
-      refused.fail(lanes.lackOfMemory(refused));
+      sendWaiting();
     }
   }
 

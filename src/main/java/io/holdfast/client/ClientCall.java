@@ -137,6 +137,7 @@ final class ClientCall extends Call {
 
   @Override
   protected void answered(Value result, HoldfastException failure) {
+    request.memory().free();
     calls.lostHolds().tellOverdue();
     if (request.terms().cancel() != null) {
       request.terms().cancel().remove(this);

@@ -540,8 +540,9 @@ public final class SharedObjects implements ProxiesWithOptions {
     Promise<Object> promise = calls.promise(its);
     Origin origin = Origin.current();
     TraceContext trace = calls.trace(null, operation, promise);
-    calls.inOrder(heldByName, arguments, passed, deadline, promise, complete -> calls.send(target,
-        CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise).with(its)));
+    CallMemory memory = calls.admit(target.name(), operation, arguments, promise);
+    calls.inOrder(heldByName, arguments, passed, deadline, promise, memory, complete -> calls.send(target,
+        CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise).with(its, memory)));
     return promise.future();
   }
 

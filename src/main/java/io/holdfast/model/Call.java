@@ -47,8 +47,9 @@ public abstract class Call {
   private volatile boolean doubtful;
   private volatile boolean copied;
   private boolean keepsAnswer;
-  private Runnable cancel; // guarded by this, as is cancelled
+  private Runnable cancel; // guarded by this, as are the next two
   private boolean cancelled;
+  private boolean isWithdrawn; // cancelled by its caller, and not only because its way is gone
   private volatile boolean toConfirm;
   private volatile boolean isReplay;
   private volatile Call repeat; // gets the same answer, as does its own repeat; null for none
@@ -458,8 +459,13 @@ public abstract class Call {
    * May be called on any thread, any number of times.
    */
   public final void cancel() {
+    cancel(true);
+  }
+
+  private void cancel(boolean byCaller) {
     Runnable action;
     synchronized (this) {
+      isWithdrawn |= byCaller;
       cancelled = true;
       action = cancel;
     }
@@ -476,8 +482,18 @@ public abstract class Call {
   /** The caller is gone. Cancels the call, unless the caller has repeated it elsewhere and waits there. */
   public final void callerLeft() {
     if (repeat == null) {
-      cancel();
+      cancel(false);
     }
+  }
+
+  /** Whether it was cancelled for good. If its caller has only {@linkplain #callerLeft left}, a repeat may come. */
+  public final synchronized boolean isWithdrawn() {
+    return isWithdrawn || cancelled && !(caller().repeatable() && sender instanceof Sender.Client);
+  }
+
+  /** A repeat has come before the call has begun, so it is no longer cancelled unless it is withdrawn. */
+  public final synchronized void callerReturned() {
+    cancelled = isWithdrawn;
   }
 
   @Override

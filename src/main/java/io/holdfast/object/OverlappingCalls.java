@@ -29,7 +29,7 @@ final class OverlappingCalls {
       throw new Unavailable(call + " did not run: " + bytesOf.size() + " calls of its object have not finished, the "
           + "limit; try again later");
     } else if (!bytesOf.isEmpty() && !limits.queuedBytes.admits(WaitingBytes.of(call.arguments()), bytes)) {
-      throw limits.queuedBytes.refusal(call, "its host");
+      throw limits.queuedBytes.refusal(call.toString(), "its host");
     }
   }
 

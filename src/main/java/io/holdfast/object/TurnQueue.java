@@ -132,10 +132,11 @@ final class TurnQueue {
   /** On its own, a repeat could be refused or cancelled although its original is going to run. */
   private boolean joinsQueued(Call repeat) {
     Call original = numbered == null ? null : numbered.get(OverlappingCalls.numberOf(repeat));
-    boolean joins = original != null && original != repeat && !original.isCancelled() && !original.isAnswered()
+    boolean joins = original != null && original != repeat && !original.isWithdrawn() && !original.isAnswered()
         && original.operation().equals(repeat.operation());
     if (joins) {
       original.joinedBy(repeat);
+      original.callerReturned();
       if (repeat.mayHaveCopies()) {
         original.mayBeCopy();
       }
@@ -150,7 +151,7 @@ final class TurnQueue {
           + "later");
     }
     return limits.queuedBytes.admits(its, bytes) || call.sender() instanceof Sender.Outbox ? null
-        : limits.queuedBytes.refusal(call, "its host");
+        : limits.queuedBytes.refusal(call.toString(), "its host");
   }
 
   private Stream<QueuedCall> queuedCalls() {
@@ -198,11 +199,14 @@ final class TurnQueue {
     turning = true;
   }
 
-  /** Runs what is queued, until a turn has to be awaited. */
+  /**
+   * Runs what is queued, until a turn has to be awaited. An object that has ended returns all its calls at once, so
+   * that new calls do not overtake them on the way to the next leader.
+   */
   void drain() {
     int left = TURNS_IN_A_ROW;
     while (!isHeld() && queued != null && !queued.isEmpty()) {
-      if (left-- == 0 || mustGiveWay()) {
+      if (left-- == 0 && !live.hasEnded() || mustGiveWay()) {
         drainLater();
         break;
       }
@@ -366,7 +370,11 @@ final class TurnQueue {
         numbered = numbered == null ? new HashMap<>(4) : numbered;
         numbered.put(OverlappingCalls.numberOf(call), call);
       }
-      call.onCancel(() -> live.host.run(this::cancel));
+      call.onCancel(() -> {
+        if (call.isWithdrawn()) { // otherwise it keeps its place, or later calls could run before its repeat
+          live.host.run(this::cancel);
+        }
+      });
     }
 
     private void count(long more) {

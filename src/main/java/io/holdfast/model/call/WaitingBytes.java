@@ -2,10 +2,7 @@ package io.holdfast.model.call;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.Call;
 import io.holdfast.value.Weight;
-import io.vertx.core.Vertx;
-import io.vertx.core.shareddata.Shareable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -14,9 +11,9 @@ import org.jetbrains.annotations.ApiStatus;
  * reserve still admits the calls of objects that have little. Thread-safe.
  */
 @ApiStatus.Internal
-public final class WaitingBytes implements Shareable {
+public final class WaitingBytes {
   /** Of a call without arguments. */
-  private static final int CALL_BYTES = 256;
+  private static final int CALL_BYTES = 384;
   private static final int RESERVE_PART = 4;
   private static final int LITTLE_PART = 64;
 
@@ -30,12 +27,6 @@ public final class WaitingBytes implements Shareable {
 
   public WaitingBytes(long most) {
     this.most = most;
-  }
-
-  /** The limit that all clients of a Vert.x instance share. */
-  public static WaitingBytes ofClients(Vertx vertx) {
-    return vertx.sharedData().<String, WaitingBytes>getLocalMap("io.holdfast.waiting")
-        .computeIfAbsent("clients", first -> new WaitingBytes());
   }
 
   public static long of(Arguments arguments) {
@@ -57,13 +48,18 @@ public final class WaitingBytes implements Shareable {
         || ofObject + bytes <= most / LITTLE_PART && now < most + most / RESERVE_PART;
   }
 
+  /** Whether calls are admitted only from the reserve. */
+  public boolean isFull() {
+    return used.get() > most;
+  }
+
   /** Takes a negative number for a call that waits no longer. */
   public void add(long bytes) {
     used.addAndGet(bytes);
   }
 
   /** The place is "its caller" or "its host". */
-  public Unavailable refusal(Call call, String place) {
+  public Unavailable refusal(String call, String place) {
     return new Unavailable(call + " did not run: the calls that wait at " + place + " take " + (most >> 20) + " MiB, "
         + "a quarter of the heap, which is the limit. Wait for answers before you make more calls");
   }

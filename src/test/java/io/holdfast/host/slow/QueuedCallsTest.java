@@ -17,8 +17,11 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,36 @@ class QueuedCallsTest extends HostPerTest {
     assertThat(await(objects.call("desk", "serve", ""))).isEqualTo(Value.of(1));
   }
 
+  /** A node that has left gives up its calls in any order, while their object goes on. */
+  @Test
+  void aCallWhoseNodeHasLeftKeepsItsPlaceForItsRepeat() {
+    objects.call("desk", "pause");
+    PromisedCall first = serve(1, Call.NO_DEADLINE, "");
+    PromisedCall second = serve(2, Call.NO_DEADLINE, "");
+    first.callerLeft();
+    failureOf(objects.call("desk", "serve", Arguments.none(), Duration.ZERO));
+
+    desk.opened.complete();
+
+    assertThat(await(second.answer())).isEqualTo(Value.of(2));
+    assertThat(await(serve(1, Call.NO_DEADLINE, "").answer())).isEqualTo(Value.of(1));
+  }
+
+  @Test
+  void callsCountAtTheirCallerWhileNoEventLoopTakesThem() {
+    String load = "x".repeat(1 << 20);
+    Semaphore gate = new Semaphore(0);
+    ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(gate::acquireUninterruptibly));
+    List<Future<Value>> calls = Stream.generate(() -> objects.call("desk", "serve", load))
+        .limit(Runtime.getRuntime().maxMemory() / 3 / load.length()).toList();
+    Throwable last = calls.get(calls.size() - 1).cause();
+    gate.release(Integer.MAX_VALUE);
+
+    assertThat(last).isInstanceOf(Unavailable.class).hasMessageContaining("its caller");
+    await(Future.join(calls).otherwiseEmpty());
+    await(Future.all(Stream.generate(() -> objects.call("desk", "serve", load)).limit(calls.size() / 2).toList()));
+  }
+
   @Test
   void aRepeatThatTimesOutDoesNotDenyThatItsOriginalHasRun() {
     await(serve(1, Call.NO_DEADLINE, "").answer());
@@ -83,7 +116,8 @@ class QueuedCallsTest extends HostPerTest {
     await(host.deployPlain("other", other));
     Stream.of("desk", "other").forEach(name -> objects.call(name, "pause"));
 
-    List<Future<Value>> calls = Stream.generate(() -> objects.call("desk", "serve", load)).limit(fitting + 1).toList();
+    List<Future<Value>> calls = LongStream.rangeClosed(1, fitting + 1)
+        .mapToObj(number -> serve(number, Call.NO_DEADLINE, load).answer()).toList();
 
     assertThat(failureOf(calls.get((int) fitting))).isInstanceOf(Unavailable.class).hasMessageContaining("its host");
     Future<Value> small = objects.call("other", "serve", load);
