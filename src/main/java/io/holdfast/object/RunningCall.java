@@ -4,6 +4,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.Sender;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Who;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ public abstract class RunningCall {
             Call its = one.call();
             boolean isMessage = its.sender() instanceof Sender.Outbox;
             waiting.add(new Who.Waits(all[0], isMessage ? "" : ClientId.of(its.caller().session()), nameOf(its),
-                isMessage ? "" : its.caller().holder(), its.operation(), true, nowMs - one.sinceMs(),
+                isMessage ? "" : its.caller().holder(), ReferenceNames.methodOf(its.operation()), true,
+                nowMs - one.sinceMs(),
                 Optional.of(its.deadlineMs()).filter(ms -> ms != Call.NO_DEADLINE).map(ms -> ms - nowMs)));
           }
         });

@@ -301,6 +301,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
   public final Optional<String> abort() {
     Optional<RunningMethod> found = holder().or(() -> awaited.values().stream()
         .filter(run -> run.ageMs() >= StallWatch.NOTABLE_MS && run.hangs()).findFirst());
+    found.ifPresent(RunningMethod::requireStoppable);
     found.ifPresent(run -> run.abort("was aborted by an operator"));
     return found.map(RunningMethod::method);
   }

@@ -1,5 +1,6 @@
 package io.holdfast.object.instance;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
@@ -29,6 +30,7 @@ final class RunningMethod extends RunningCall {
   private long innerMs; // of the objects that it has called on the same loop
   // guarded by this, so that no interrupt reaches the thread's next task
   private Thread thread;
+  private boolean needsThread;
   private Promise<?> awaited;
   private Unknown abortion;
 
@@ -61,7 +63,8 @@ final class RunningMethod extends RunningCall {
   }
 
   /** Returns the same code, which an abort can interrupt. */
-  Callable<Object> interruptible(Callable<Object> code) {
+  synchronized Callable<Object> interruptible(Callable<Object> code) {
+    needsThread = true;
     return () -> {
       runsOn(Thread.currentThread());
       try {
@@ -73,6 +76,7 @@ final class RunningMethod extends RunningCall {
   }
 
   private synchronized void runsOn(Thread own) {
+    needsThread = false;
     thread = abortion == null ? own : null;
     if (abortion != null) {
       Thread.interrupted();
@@ -132,7 +136,7 @@ final class RunningMethod extends RunningCall {
     if (isOver) {
       return;
     }
-    Unknown why = owner.aborts(call, call + " " + reason);
+    Unknown why = owner.aborts(call, call.target().name() + "." + method() + " " + reason);
     Promise<?> released;
     synchronized (this) {
       abortion = why;
@@ -161,10 +165,23 @@ final class RunningMethod extends RunningCall {
 
   @Override
   protected synchronized String whyItHangs(String waiting) {
-    return "Its call of " + method() + " has not finished. " + waiting + (abortion != null && thread != null
-        ? ". It was aborted, but its thread '" + thread.getName() + "' ignores the interrupt. Undeploy the object, or "
-            + "restart its node."
-        : ". 'holdfast abort' with the object's name ends the call. A deployment can set a timeLimit.");
+    return "Its call of " + method() + " has not finished. " + waiting + ". " + (abortion != null && thread != null
+        ? whyUnstoppable() : needsThread ? "It waits for a thread: other work fills its worker pool. End that work, "
+            + "or give its deployment a pool of its own with setWorkerPoolName."
+        : "'holdfast abort' with the object's name ends the call. A deployment can set a timeLimit.");
+  }
+
+  private String whyUnstoppable() {
+    return "It was aborted, but its thread '" + thread.getName() + "' ignores the interrupt. Undeploy the object, or "
+        + "restart its node.";
+  }
+
+  /** A second abort must not claim to have helped. */
+  synchronized void requireStoppable() {
+    if (abortion != null && thread != null) {
+      thread.interrupt();
+      throw new BadArguments("the call of " + method() + " still runs. " + whyUnstoppable());
+    }
   }
 
   @Override

@@ -68,6 +68,7 @@ public final class StandingInstance extends DescribedInstance {
     private InstanceReferences references;
     private volatile Object instance; // null until the factory has returned
     private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
+    private Unknown abortion; // null unless the call that is awaited was aborted
     private volatile boolean isLeaving;
     private volatile boolean isAbandoned; // nothing of its last call is stored
 
@@ -424,13 +425,11 @@ public final class StandingInstance extends DescribedInstance {
   /** The method may have left the state half changed, so a new instance takes the stored one. */
   @Override
   Unknown aborts(Call call, String why) {
-    Unknown discarded = new Unknown(why + ". Nothing of it is stored, but it may have had other effects");
-    if (state == null || !life.running.get(call).tryFail(discarded)) {
+    if (state == null) {
       return super.aborts(call, why);
     }
-    life.isAbandoned = true;
-    life.isLeaving = true;
-    return discarded;
+    life.abortion = new Unknown(why + ". Nothing of it is stored, but it may have had other effects");
+    return life.abortion;
   }
 
   @Override
@@ -442,7 +441,11 @@ public final class StandingInstance extends DescribedInstance {
   protected HoldfastException ran(OperationModel operation) {
     Life own = life;
     own.running.remove(running());
-    HoldfastException refused = null;
+    HoldfastException refused = own.abortion;
+    if (refused != null) { // only now: a new instance for each thread that hangs would use up the worker pool
+      own.isAbandoned = true;
+      own.isLeaving = true;
+    }
     if (!operation.reads() && state != null && !own.isAbandoned) {
       keepAnswer();
       refused = super.ran(operation);

@@ -192,6 +192,46 @@ class SlowMethodsTest {
     await(behind); // which the interrupt has not reached
   }
 
+  public static class Stubborn {
+    private final transient Semaphore gate;
+    private int count;
+
+    Stubborn(Semaphore gate) {
+      this.gate = gate;
+    }
+
+    public int count() {
+      return count;
+    }
+
+    public void block(boolean ignoresInterrupts) {
+      count++;
+      gate.acquireUninterruptibly();
+    }
+  }
+
+  @Test
+  void aDurableObjectTakesNoSecondThreadAndItsVictimsNameThePool() {
+    DeploymentOptions oneThread = new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)
+        .setWorkerPoolName(name).setWorkerPoolSize(1);
+    await(vertx.deployVerticle(SharedVerticle.ofPlain(name + "-victim", service), oneThread));
+    await(vertx.deployVerticle(SharedVerticle.durable(name, Stubborn.class, () -> new Stubborn(service.gate)),
+        oneThread));
+    Calls calls = objects.existing(Calls.class, name);
+    Future<Void> blocked = calls.block(true);
+    until("an abort", () -> await(objects.host().abortOperation(name)).isPresent());
+    Future<Value> victim = objects.call(name + "-victim", "count");
+
+    assertThat(failureOf(blocked)).hasMessageContaining("Nothing of it is stored");
+    untilFinding(Finding.METHOD_HANGS, "ignores the interrupt");
+    until("the victim's finding", () -> await(objects.host().overview()).stuck().toString().contains("worker pool"));
+    assertThat(failureOf(objects.host().abortOperation(name))).hasMessageContaining("ignores the interrupt");
+    service.gate.release();
+
+    assertThat(await(calls.count())).isZero();
+    await(victim);
+  }
+
   @ParameterizedTest
   @MethodSource("models")
   void aReentrantObjectRunsCallsWhileOthersWait(ThreadingModel model) {
