@@ -80,7 +80,7 @@ public final class BridgePath implements CallPath {
     private boolean cancelled;
 
     private PendingCall(Call call, long number, long madeMs) {
-      super(call.target(), true);
+      super(call.target(), true, call instanceof ClientCall made ? made.request() : null);
       this.call = call;
       this.number = number;
       this.madeMs = madeMs;
@@ -724,10 +724,13 @@ public final class BridgePath implements CallPath {
             ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
             : new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + address));
     if (!lanes.waiting().isEmpty()) {
-      failWhere(waiting -> !waiting.sent && now - waiting.madeMs >= address.patienceMs(), waiting -> link == null
-          ? notConnected(waiting.call) : new Unavailable(waiting.call + " did not run: it has waited for "
-          + address.patienceMs() + " ms, because " + address + " has " + lanes.inFlight()
-          + " unanswered calls, its limit"));
+      boolean isStuck = !canWrite() || lanes.isFull(); // otherwise they only wait for the windows of their objects
+      failWhere(waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
+          waiting -> link == null
+              ? notConnected(waiting.call) : new Unavailable(waiting.call + " did not run: it has waited for "
+              + address.patienceMs() + " ms, because " + address + " has " + lanes.inFlight()
+              + " unanswered calls, its limit"));
+      lanes.renewWindows(now);
       sendUnsent();
     }
   }

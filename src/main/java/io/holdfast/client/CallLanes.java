@@ -10,11 +10,19 @@ import java.util.Set;
 /**
  * Decides which of a client's calls may be sent. The oldest goes first. When the usual number is in flight, spare
  * places remain for objects that have few calls in flight, so that a slow object holds up no other. The calls of one
- * object stay in order. Not thread-safe.
+ * object stay in order.
+ *
+ * <p>Large calls also have a window in bytes for each object. Without it they would wait in the connection, where they
+ * hold up the calls of other objects, and where their deadlines do not run. Not thread-safe.
  */
 final class CallLanes<T extends CallLanes.LaneCall> {
   /** An object with fewer calls in flight may use the spare places. */
   private static final int FEW = 64;
+  private static final long WINDOW_BYTES = 2 << 20;
+  /** An object that answers nothing for so long gets a new window, because its calls may be waiting for a later one. */
+  private static final long WINDOW_MS = 500;
+  /** The number of places limits smaller calls. */
+  private static final long LARGE_BYTES = 1_024;
 
   private final Map<String, ObjectLane> lanes = new HashMap<>();
   private final Set<LaneCall> waiting = new LinkedHashSet<>();
@@ -22,17 +30,22 @@ final class CallLanes<T extends CallLanes.LaneCall> {
   private long usual;
   private long spare;
   private int inFlight;
+  private long windowsEndMs = Long.MIN_VALUE;
 
   /** One call, from {@link #add} to {@link #remove}. */
   static class LaneCall {
     private final String object;
     private final int places;
+    private final long bytes; // 0 unless it counts for the window
     private ObjectLane lane;
     private boolean isInFlight;
 
-    LaneCall(CallTarget target, boolean takesPlace) {
+    /** @param request null for the client's own calls */
+    LaneCall(CallTarget target, boolean takesPlace, CallRequest request) {
       object = ReferenceNames.rootOf(target.name());
       places = takesPlace ? 1 : 0;
+      long its = request == null || request.waits() ? 0 : request.memory().bytes();
+      bytes = its < LARGE_BYTES ? 0 : its;
     }
   }
 
@@ -40,6 +53,8 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     private Set<LaneCall> waiting = Set.of();
     private int calls;
     private int inFlight;
+    private long windowBytes;
+    private boolean hasAnswered; // since the windows were last renewed
   }
 
   void setPlaces(long usualPlaces, long sparePlaces) {
@@ -59,7 +74,7 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     ObjectLane lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
     call.lane = lane;
     lane.calls++;
-    if (canSend && waiting.isEmpty() && fits(call, usual)) {
+    if (canSend && waiting.isEmpty() && fits(call, usual) && fitsWindow(call)) {
       setInFlight(call, true);
       return true;
     }
@@ -74,7 +89,7 @@ final class CallLanes<T extends CallLanes.LaneCall> {
   @SuppressWarnings("unchecked") // only add() brings calls
   T next() {
     LaneCall call = first(waiting);
-    if (call != null && !fits(call, usual)) {
+    if (call != null && !(fits(call, usual) && fitsWindow(call))) {
       call = overtaking.isEmpty() ? null : first(first(overtaking).waiting);
     }
     if (call == null || !fits(call, usual + spare)) {
@@ -94,6 +109,7 @@ final class CallLanes<T extends CallLanes.LaneCall> {
       return;
     } else if (call.isInFlight) {
       setInFlight(call, false);
+      lane.hasAnswered = true;
     } else {
       stopWaiting(call);
     }
@@ -114,6 +130,26 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     return inFlight;
   }
 
+  /** Whether the usual places are taken. */
+  boolean isFull() {
+    return inFlight >= usual;
+  }
+
+  /** Call it regularly while calls wait, and then {@link #next}. */
+  void renewWindows(long nowMs) {
+    if (nowMs >= windowsEndMs) {
+      windowsEndMs = nowMs + WINDOW_MS;
+      for (ObjectLane lane : lanes.values()) {
+        lane.windowBytes = lane.hasAnswered ? lane.windowBytes : 0;
+        lane.hasAnswered = false;
+      }
+    }
+  }
+
+  private static boolean fitsWindow(LaneCall call) {
+    return call.bytes == 0 || call.lane.inFlight < FEW || call.lane.windowBytes < WINDOW_BYTES;
+  }
+
   private boolean fits(LaneCall call, long places) {
     return call.places == 0 || inFlight < places;
   }
@@ -122,6 +158,7 @@ final class CallLanes<T extends CallLanes.LaneCall> {
     int change = isInFlight ? call.places : -call.places;
     call.isInFlight = isInFlight;
     call.lane.inFlight += change;
+    call.lane.windowBytes = Math.max(0, call.lane.windowBytes + (isInFlight ? call.bytes : -call.bytes));
     inFlight += change;
   }
 

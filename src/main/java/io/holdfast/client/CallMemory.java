@@ -53,6 +53,11 @@ final class CallMemory {
     this.bytes = new AtomicLong(bytes);
   }
 
+  /** Returns 0 if the call is not counted, or no longer. */
+  long bytes() {
+    return bytes.get();
+  }
+
   /** Has no effect the second time. */
   void free() {
     long freed = shared == null ? 0 : bytes.getAndSet(0);

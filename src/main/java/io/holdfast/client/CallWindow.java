@@ -26,7 +26,7 @@ final class CallWindow {
     final long deadlineMs;
 
     WindowCall(CallTarget target, CallRequest request, long deadlineMs) {
-      super(target, !request.waits());
+      super(target, !request.waits(), request);
       this.target = target;
       this.request = request;
       this.deadlineMs = deadlineMs;
@@ -113,12 +113,18 @@ final class CallWindow {
   private void sweep() {
     long nowMs = calls.nowMs();
     List<WindowCall> over;
+    boolean sends;
     synchronized (this) {
       over = lanes.waiting().stream()
           .filter(each -> !each.request.persists() && (each.deadlineMs < nowMs || each.isCancelled())).toList();
       over.forEach(lanes::remove);
+      lanes.renewWindows(nowMs);
+      sends = beginSending();
       willSweep = false;
       planSweep();
+    }
+    if (sends) {
+      sendWaiting();
     }
     for (WindowCall each : over) {
       ClientCall call = calls.callOf(each);

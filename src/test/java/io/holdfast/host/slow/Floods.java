@@ -114,6 +114,40 @@ abstract class Floods {
   }
 
   @Test
+  void largeCallsWaitAtTheirCallerAndNotInItsConnection() {
+    Grinder.Calls slow = caller.within(deploy(ThreadingModel.WORKER), Duration.ofSeconds(1));
+    String large = "x".repeat(20_000);
+    List<Future<Integer>> flood = IntStream.rangeClosed(1, 2_000).mapToObj(i -> slow.grind(i, large)).toList();
+
+    await(Future.join(flood).otherwiseEmpty());
+
+    assertThat(flood.stream().filter(call -> call.cause() instanceof Timeout late
+        && late.getMessage().matches(".*(before it could be sent|behind earlier calls of this client).*")).count())
+        .isGreaterThan(1_000);
+  }
+
+  /** Answers no call before the last one has come. */
+  public static class Meeting {
+    private final Promise<Integer> complete = Promise.promise();
+    private int arrived;
+
+    public Future<Integer> grind(int parties, String load) {
+      if (++arrived == parties) {
+        complete.complete(arrived);
+      }
+      return complete.future();
+    }
+  }
+
+  @Test
+  void largeCallsThatWaitForALaterOneDoNotHoldItBack() {
+    await(host.vertx().deployVerticle(SharedVerticle.ofPlain("meeting", new Meeting()).reentrant()));
+    Grinder.Calls meeting = caller.existing(Grinder.Calls.class, "meeting");
+
+    await(Future.all(IntStream.range(0, 150).mapToObj(i -> meeting.grind(150, "x".repeat(20_000))).toList()));
+  }
+
+  @Test
   void aCancelledCallNeverRuns() {
     Promise<Void> signal = Promise.promise();
     List<Future<Integer>> flood = flood(caller.cancelledBy(deploy(ThreadingModel.EVENT_LOOP), signal.future()), 6_000);
