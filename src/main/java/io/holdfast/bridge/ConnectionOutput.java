@@ -119,7 +119,7 @@ final class ConnectionOutput {
     if (pickles == null || PickledValues.isPlain(result)) {
       out.raw(WITH_RESULT).value(result);
     } else {
-      out.raw(WITH_PICKLE).raw(pickles.base64(result)).raw(PICKLE_END);
+      out.raw(WITH_PICKLE).raw(pickles.base64(result, out.limit())).raw(PICKLE_END);
     }
     (toConfirm ? out.raw(TO_CONFIRM) : out).raw(RESULT_END).end();
   }

@@ -113,10 +113,11 @@ final class PickledValues {
         || value instanceof BoolValue || value instanceof FloatValue number && Double.isFinite(number.value());
   }
 
-  /** @throws MalformedValue when the value cannot be pickled, or exceeds a limit */
-  byte[] base64(Value value) {
+  /** @throws MalformedValue when the value cannot be pickled, or its pickle has more than so many bytes */
+  byte[] base64(Value value, int mostBytes) {
     try {
-      return Base64.getEncoder().encode(pickle(value));
+      return Base64.getEncoder().encode(PickleWriter.pickle(value, PROXIES,
+          PickleLimits.DEFAULT.writingAtMost(mostBytes), seal));
     } catch (HoldfastException | MalformedPickle | StackOverflowError refused) {
       throw new MalformedValue("no pickle: " + refused.getMessage());
     }

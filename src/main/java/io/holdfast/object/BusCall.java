@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
@@ -11,6 +12,7 @@ import io.holdfast.model.call.TraceContext;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.holdfast.value.Weight;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.OlderHost;
 import io.vertx.core.MultiMap;
@@ -34,6 +36,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class BusCall extends Call {
   /** Unlike Vert.x's own, it reads texts of any length. */
+  /** An answer is copied several times on its way to a {@code JsonObject}. */
+  private static final long HEAVIEST_ANSWER = Runtime.getRuntime().maxMemory() / 4;
   private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
 
   private final Message<?> message;
@@ -104,7 +108,10 @@ public final class BusCall extends Call {
 
   @Override
   protected void answered(Value result, HoldfastException failure) {
-    if (failure == null) {
+    if (failure == null && Weight.of(result, HEAVIEST_ANSWER) >= HEAVIEST_ANSWER) {
+      refuse(message, new TooLarge(this + " has run, but its answer would take too much of the host's heap; request it "
+          + "in parts"));
+    } else if (failure == null) {
       message.reply(new JsonObject().put("result", tree(result)));
     } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
         && OlderHost.isAbout(failure, target().name())) { // not another

@@ -17,4 +17,9 @@ import org.jetbrains.annotations.ApiStatus;
 public record PickleLimits(int containers, long expanded, int integerBytes, int outputBytes) {
   /** A million containers, sixteen million items, integers of 64 KiB, replies of 256 MiB. */
   public static final PickleLimits DEFAULT = new PickleLimits(1_000_000, 16_000_000, 1 << 16, 1 << 28);
+
+  /** These limits for a pickle that is of no use if it has more bytes. */
+  public PickleLimits writingAtMost(int bytes) {
+    return new PickleLimits(containers, expanded, integerBytes, Math.min(bytes, outputBytes));
+  }
 }

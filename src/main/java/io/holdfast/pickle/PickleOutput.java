@@ -16,11 +16,15 @@ final class PickleOutput {
   /** Longer bytes are not copied: they are a piece of their own. */
   private static final int WORTH_A_PIECE = 1 << 15;
 
+  /** A result can have one long text many times, so its pickle may be far larger than the heap. */
+  private static final long MOST_HEAP = Runtime.getRuntime().maxMemory() / 4;
+
   private final int limit;
   private byte[] bytes;
   private int size;
   private List<ByteBuffer> pieces; // what is before the bytes; null while nothing is
   private long before; // how much that is
+  private long borrowed; // how much of that belongs to values, and takes no further heap
   private Memo memo; // null until something is remembered
 
   /** @param limit the most bytes that it may have */
@@ -148,6 +152,7 @@ final class PickleOutput {
       opcode(Opcode.BINBYTES);
       int32(value.length);
     }
+    borrowed += value.length >= WORTH_A_PIECE ? value.length : 0;
     raw(value);
   }
 
@@ -234,7 +239,7 @@ final class PickleOutput {
     pieces.add(ByteBuffer.wrap(bytes, 0, size));
     pieces.add(ByteBuffer.wrap(value));
     before += (long) size + value.length;
-    bytes = new byte[(int) Math.min(FIRST_SIZE, limit - before)];
+    bytes = new byte[(int) Math.min(FIRST_SIZE, most() - before)];
     size = 0;
   }
 
@@ -242,13 +247,17 @@ final class PickleOutput {
     long needed = (long) size + count;
     if (needed > bytes.length) {
       requireRoom(count);
-      bytes = Arrays.copyOf(bytes, (int) Math.min(Math.max(needed, bytes.length * 2L), limit - before));
+      bytes = Arrays.copyOf(bytes, (int) Math.min(Math.max(needed, bytes.length * 2L), most() - before));
     }
   }
 
+  private long most() {
+    return Math.min(limit, MOST_HEAP + borrowed);
+  }
+
   private void requireRoom(int count) {
-    if (before + size + count > limit) {
-      throw new TooLarge("the reply would take more than " + limit + " bytes, the limit; read it in smaller parts");
+    if (before + size + count > most()) {
+      throw new TooLarge("the reply would take more than " + most() + " bytes, the limit; read it in smaller parts");
     }
   }
 }

@@ -66,6 +66,11 @@ public final class FrameOutput extends OutputStream {
     this.limit = limit;
   }
 
+  /** The greatest length of a frame, in bytes. */
+  public int limit() {
+    return limit;
+  }
+
   /** Bytes of finished frames, and of the one being written. */
   public int size() {
     return piecesSize + size;

@@ -101,14 +101,14 @@ class PickledCallsTest extends BridgeHost {
 
   private static Value asATrustedClientGetsIt(PickledValues sender) {
     Value sent = sender.arguments(CALLS_A_FUNCTION).value(0);
-    return opened(new String(TRUSTED.base64(sent), StandardCharsets.US_ASCII));
+    return opened(new String(TRUSTED.base64(sent, Integer.MAX_VALUE), StandardCharsets.US_ASCII));
   }
 
   @Test
   void aReferenceIsAProxy() {
     PickledValues pickles = TRUSTED;
     Value reference = new RefValue("jobs", "queue", 7);
-    String sent = new String(pickles.base64(Value.tuple(reference)), StandardCharsets.US_ASCII);
+    String sent = new String(pickles.base64(Value.tuple(reference), 1_000), StandardCharsets.US_ASCII);
     assertThat(pickles.arguments(sent).value(0)).isEqualTo(reference);
   }
 

@@ -15,6 +15,7 @@ import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerClass;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.TestHost;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Operation;
@@ -246,6 +247,9 @@ class ResultLimitTest extends HostPerClass {
       assertThatThrownBy(() -> await(client.call("a", "fail", HugeKind.SHARED_BYTES))).isInstanceOf(Failed.class);
       assertThat(((ListValue) await(client.call("a", "numbers", 2_000_000))).items()).hasSize(2_000_000);
       assertTooLarge(client.call("a", "megabytes", 500), "has run");
+      assertThat(PythonScript.run(PythonScript.assumeForClient(), Map.of("PYTHONPATH", "clients/python"),
+          Path.of("src/test/resources/plain/huge_results.py"), small.at("bridge"), small.port("python"), TestHost.KEY))
+          .containsExactly("refused", "refused");
       assertThat(await(client.call("prices", "get", "tea"))).isEqualTo(Value.of("shared_bytes"));
       await(client.close());
     }
