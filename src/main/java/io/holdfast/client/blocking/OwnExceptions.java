@@ -129,7 +129,7 @@ final class OwnExceptions {
         && warnings.add(failure.type())) {
       log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
           + "the class on both sides, a host of version 0.8 or later, and fields that are transient or hold at most "
-          + "4 KB of plain data", failure.type(), loss, thrown.getName());
+          + "4 KB of plain data that no annotation masks", failure.type(), loss, thrown.getName());
     }
   }
 }

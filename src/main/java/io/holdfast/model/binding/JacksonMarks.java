@@ -49,7 +49,8 @@ public final class JacksonMarks {
         || areInOrAbove(type.getSuperclass()));
   }
 
-  static boolean matters(Annotation annotation) {
+  /** Returns true if the annotation may change how Jackson writes or reads something. */
+  public static boolean matters(Annotation annotation) {
     if (annotation instanceof JsonIgnoreProperties ignored) {
       return ignored.value().length > 0; // unknown entries are always ignored
     }

@@ -1,28 +1,40 @@
 package io.holdfast.model.call;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.system.BareConstructors;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -36,7 +48,7 @@ public final class ExceptionFields {
   /** The JDK's fields are closed. These getters give the arguments of a public constructor, in their order. */
   private static final Map<String, List<String>> OF_JDK = Map.of(
       "java.lang.Throwable", List.of(MESSAGE),
-      "java.sql.SQLException", List.of(MESSAGE, "SQLState", "ErrorCode"),
+      "java.sql.SQLException", List.of(MESSAGE, "SqlState", "ErrorCode"),
       "java.text.ParseException", List.of(MESSAGE, "ErrorOffset"),
       "java.time.format.DateTimeParseException", List.of(MESSAGE, "ParsedString", "ErrorIndex"),
       "java.util.MissingResourceException", List.of(MESSAGE, "ClassName", "Key"),
@@ -44,6 +56,8 @@ public final class ExceptionFields {
       "java.net.URISyntaxException", List.of("Input", "Reason", "Index"),
       "java.nio.file.InvalidPathException", List.of("Input", "Reason", "Index"),
       "java.nio.file.FileSystemException", List.of("File", "OtherFile", "Reason"));
+  private static final Set<Class<?>> HARMLESS = Set.of(JsonProperty.class, JsonGetter.class, JsonAlias.class,
+      JsonIgnore.class, JsonInclude.class, JsonFormat.class, JsonDeserialize.class);
   private static final ClassValue<ExceptionFields> OF_CLASS = new ClassValue<>() {
     @Override
     protected ExceptionFields computeValue(Class<?> type) {
@@ -71,7 +85,8 @@ public final class ExceptionFields {
     for (Field each : declared) {
       String name = Names.snakeCase(each.getName());
       if (!Modifier.isStatic(each.getModifiers()) && !each.isSynthetic() && !isWithheld(each)
-          && (!each.trySetAccessible() || getters.containsKey(name) || fields.putIfAbsent(name, each) != null)) {
+          && (mayBeMasked(each) || !each.trySetAccessible() || getters.containsKey(name)
+              || fields.putIfAbsent(name, each) != null)) {
         unreachable.add(name);
       }
     }
@@ -86,20 +101,38 @@ public final class ExceptionFields {
         && Stream.of("get", "is", "").anyMatch(prefix -> each.getName().equalsIgnoreCase(prefix + property)));
   }
 
-  /** Whether the author keeps the field out of Java's serialization, or out of JSON. */
-  private boolean isWithheld(Field field) {
-    return Modifier.isTransient(field.getModifiers())
-        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-            .flatMap(each -> Stream.ofNullable(each.getAnnotation(JsonIgnoreProperties.class)))
-            .anyMatch(listed -> List.of(listed.value()).contains(field.getName()))
-        || Stream.<AccessibleObject>concat(Stream.of(field), gettersOf(type, field.getName()))
-            .anyMatch(ExceptionFields::isIgnored);
+  /** The annotations of a field and of its getters. */
+  private List<Annotation> marksOf(Field field) {
+    return Stream.<AccessibleObject>concat(Stream.of(field), gettersOf(type, field.getName()))
+        .flatMap(each -> Stream.of(each.getAnnotations())).toList();
   }
 
-  private static boolean isIgnored(AccessibleObject member) {
-    JsonIgnore ignore = member.getAnnotation(JsonIgnore.class);
-    JsonProperty property = member.getAnnotation(JsonProperty.class);
-    return ignore != null && ignore.value() || property != null && property.access() == JsonProperty.Access.WRITE_ONLY;
+  /** Whether the author keeps the field out of Java's serialization, or out of JSON. */
+  private boolean isWithheld(Field field) {
+    List<Annotation> marks = marksOf(field);
+    List<String> names = Stream.concat(Stream.of(field.getName()), marks.stream()
+        .flatMap(each -> each instanceof JsonProperty named ? Stream.of(named.value()) : Stream.empty())).toList();
+    JsonIgnoreType ofType = field.getType().getAnnotation(JsonIgnoreType.class);
+    return Modifier.isTransient(field.getModifiers()) || ofType != null && ofType.value()
+        || marks.stream().anyMatch(ExceptionFields::isIgnored)
+        || ClassUtil.findRawSuperTypes(type, null, true).stream().flatMap(each -> Stream.of(each.getAnnotations()))
+            .anyMatch(each -> leavesOut(each, names));
+  }
+
+  private static boolean isIgnored(Annotation mark) {
+    return mark instanceof JsonIgnore ignore && ignore.value()
+        || mark instanceof JsonProperty property && property.access() == JsonProperty.Access.WRITE_ONLY;
+  }
+
+  private static boolean leavesOut(Annotation ofClass, List<String> names) {
+    return ofClass instanceof JsonIgnoreProperties ignored && !Collections.disjoint(List.of(ignored.value()), names)
+        || ofClass instanceof JsonIncludeProperties only && Collections.disjoint(List.of(only.value()), names);
+  }
+
+  /** A field is sent as it is, so it would show what an annotation such as a serializer hides or masks. */
+  private boolean mayBeMasked(Field field) {
+    return marksOf(field).stream()
+        .anyMatch(each -> JacksonMarks.matters(each) && !HARMLESS.contains(each.annotationType()));
   }
 
   // ---------------------------------------------------------------- at the object

@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
@@ -19,6 +26,8 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -131,10 +140,65 @@ class OwnExceptionsTest extends WithHost {
     assertThat(((Failed) moved.getCause()).attributes()).asString().contains("new_place").doesNotContain("secret");
   }
 
+  @JsonIgnore
+  @JacksonAnnotationsInside
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Secret {
+  }
+
+  @JsonIgnoreType
+  record Password(String text) {
+  }
+
+  @JsonIgnoreProperties("session")
+  interface Discreet {
+  }
+
+  @JsonIgnoreProperties("card")
+  static final class Declined extends Refused implements Discreet {
+    @JsonProperty("card")
+    final String number = "secret";
+    final String session = "secret";
+    final Password password = new Password("secret");
+    @Secret
+    final String token = "secret";
+    @JsonIgnoreProperties("site")
+    final Mirror mirror = new Mirror("secret", List.of());
+    @JsonSerialize(using = NullSerializer.class)
+    final String masked = "secret";
+    @JsonProperty("why")
+    final String reason = "expired";
+
+    Declined() {
+      super(402, "declined");
+    }
+  }
+
+  @JsonIncludeProperties("code")
+  static final class Terse extends Refused {
+    final String pin = "secret";
+
+    Terse() {
+      super(403, "no");
+    }
+  }
+
+  @Test
+  void whatJacksonWouldHideOrMaskIsNotSent() {
+    try (LogLines log = new LogLines(LOGGER)) {
+      assertThat(catchThrowableOfType(Refused.class, throwing(new Declined())::open).getCause())
+          .extracting(cause -> ((Failed) cause).attributes()).isEqualTo(DictValue.of("reason", "expired", "code", 402));
+      assertThat(((Failed) copyOf(new Terse(), Terse.class).getCause()).attributes())
+          .isEqualTo(DictValue.of("code", 403));
+      assertThat(log.messages()).singleElement().asString().contains("Declined", "lacks token, mirror, masked.");
+    }
+  }
+
   @Test
   void theExceptionsOfTheJdkKeepTheirFields() {
     SQLException sql = copyOf(new SQLTimeoutException("slow", "57014", 7), SQLTimeoutException.class);
     assertThat(List.of(sql.getSQLState(), sql.getErrorCode())).containsExactly("57014", 7);
+    assertThat(((Failed) sql.getCause()).attributes()).isEqualTo(DictValue.of("sql_state", "57014", "error_code", 7));
     assertThat(copyOf(new NoSuchFileException("a", null, "gone"), NoSuchFileException.class).getFile()).isEqualTo("a");
     assertThat(copyOf(new PatternSyntaxException("open", "a(", 2), PatternSyntaxException.class).getIndex())
         .isEqualTo(2);
