@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.reference.ReferenceForms;
+import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,10 +31,12 @@ public final class CallersTypes {
   private volatile String closedBecause; // null while a proxy can give types
   private volatile boolean isSettled;
   private volatile ItemTypes taken;
+  private volatile boolean mayWarn;
 
   /** Without an instance, the class has several objects, or one that outlives what this host remembers. */
   CallersTypes(JavaType type, boolean hasInstance) {
     this.type = type;
+    mayWarn = type.getRawClass().getTypeParameters().length > 0 && !RemoteTypes.isOfJdk(type.getRawClass());
     closedBecause = hasInstance ? null : "only an instance that is deployed as it is takes them from a proxy";
   }
 
@@ -61,12 +65,23 @@ public final class CallersTypes {
     AtomicReference<Conversion> typed = new AtomicReference<>();
     return Conversion.of(erased.expects(), given -> {
       if (taken == null) {
-        return erased.toJava(given);
+        return watched(erased.toJava(given), form.method());
       } else if (typed.get() == null) {
         typed.set(taken.conversionOf(form, index));
       }
       return typed.get().toJava(given);
     }, erased::toValue);
+  }
+
+  /** A Long does not equal an Integer. The JDK's containers mostly reveal their types by their contents. */
+  private Object watched(Object argument, Method method) {
+    if (mayWarn && (argument instanceof Long || argument instanceof Double || argument instanceof Map)) {
+      mayWarn = false;
+      log.warn("{} of a shared {} gets a {}, because nobody has named the type arguments. That may not equal what the "
+          + "object holds. Name the types with SharedVerticle.typeArguments, or in a subclass", method.getName(),
+          type.getRawClass().getName(), argument instanceof Map ? "Map" : argument.getClass().getSimpleName());
+    }
+    return argument;
   }
 
   /**
@@ -89,6 +104,7 @@ public final class CallersTypes {
             + "JDK's value classes, and only for the type parameters of the class or its interfaces"), true);
       }
       isSettled = true;
+      mayWarn = false;
       if (closedBecause != null) {
         log.warn("A shared {} ignores type arguments of a proxy, because {}. Its methods get a Long, a Map and so on "
             + "instead, which may not equal what it holds. Name the types with SharedVerticle.typeArguments, or in a "

@@ -109,6 +109,20 @@ class GenericClassesTest extends WithHost {
   }
 
   @Test
+  void theLogSaysOnceThatANumberHasNoDeclaredType() {
+    String cache = share(CacheBuilder.newBuilder().build());
+    try (LogLines log = new LogLines(CallersTypes.class)) {
+      call(share(new ArrayList<>()), "add", 1);
+      call(cache, "get_if_present", "one");
+      assertThat(log.messages()).isEmpty();
+      call(cache, "get_if_present", 1);
+      assertThat(log.messages()).singleElement().asString().contains("getIfPresent", "a Long", "typeArguments");
+      call(cache, "put", 1, "one");
+      assertThat(log.messages()).hasSize(1);
+    }
+  }
+
+  @Test
   void anUntypedParameterFindsWhatWasStoredAsAnyTypeArgument() {
     Ranks<String, Integer> ranks = objects.blocking().existing(Ranks.class, share(new Ladder<>()), String.class,
         Integer.class);
