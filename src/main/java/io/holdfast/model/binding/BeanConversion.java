@@ -85,6 +85,17 @@ final class BeanConversion implements Conversion {
       return Conversion.of("any value", value -> value, !RemoteTypes.canBeRemote(raw) ? JavaValues::toValue
           : new ProxyConversion(type, false, JavaValues::toValue)::toValue);
     }
+    try {
+      return ofProperties(type, parts, reads);
+    } catch (IllegalArgumentException noBean) {
+      String pending = PendingWork.whyNotSent(raw);
+      throw pending == null ? noBean
+          : new IllegalArgumentException(raw.getName() + " can never be a value: " + pending, noBean);
+    }
+  }
+
+  private static Conversion ofProperties(JavaType type, Conversions parts, boolean reads) {
+    Class<?> raw = type.getRawClass();
     BeanDescription written = MAPPER.getSerializationConfig().introspect(type);
     JavaType readAs = BeanReading.readAs(written.getClassInfo(), type);
     if (type.isAbstract() && !readAs.equals(type) && !canBeMade(type, false)) {

@@ -1,7 +1,10 @@
 package io.holdfast.model.binding;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields.OneField;
 import java.lang.reflect.Array;
@@ -11,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,10 +41,12 @@ final class CopyWatch {
   private CopyWatch(Class<?> type, Class<?> declared) {
     this.type = type;
     try {
+      String pending = PendingWork.whyNotSent(type);
       if (isContainer()) {
         unsent = besideItems(type);
-      } else if (isPublisher(type)) {
-        warn("does", "nobody subscribes to a publisher inside another value. Return the publisher itself, or a List");
+        warnOfIgnoredAnnotation();
+      } else if (pending != null) {
+        warn("does", pending);
       } else if (BeanReading.mayBeData(declared)) {
         inspect(declared);
       }
@@ -70,9 +74,14 @@ final class CopyWatch {
     (watch != null ? watch : watches.computeIfAbsent(declared, same -> new CopyWatch(type, declared))).check(object);
   }
 
-  private static boolean isPublisher(Class<?> type) {
-    return ClassUtil.findRawSuperTypes(type, null, false).stream()
-        .anyMatch(each -> each == Flow.Publisher.class || each.getName().equals("org.reactivestreams.Publisher"));
+  /** Stored values have all items, so these annotations cannot apply. */
+  private void warnOfIgnoredAnnotation() {
+    ClassUtil.findRawSuperTypes(type, null, true).stream().flatMap(each -> Stream.of(each.getAnnotations()))
+        .filter(each -> each instanceof JsonIgnoreProperties || each instanceof JsonIncludeProperties
+            || each instanceof JsonSerialize).filter(JacksonMarks::matters).findFirst()
+        .ifPresent(mark -> OneWarning.log(CopyWatch.class, "@" + mark.annotationType().getSimpleName() + " has no "
+            + "effect on the collection or map " + type.getName() + ", so all its items are sent. Put the annotation "
+            + "on the property that holds it."));
   }
 
   private boolean isContainer() {

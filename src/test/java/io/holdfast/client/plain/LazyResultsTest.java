@@ -4,8 +4,11 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.SettableFuture;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.value.DictValue;
 import io.reactivex.rxjava3.core.Completable;
@@ -20,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import kotlin.sequences.Sequence;
 import kotlin.sequences.SequenceScope;
+import kotlin.sequences.SequencesKt;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -143,6 +148,33 @@ class LazyResultsTest extends WithHost {
     assertThat(call("till", "mono")).isEqualTo(1L);
     await(workers.offer("count", (Integer last) -> Flux.range(1, last)));
     assertThat(call("workers", "call", "count", List.of(2))).isEqualTo(List.of(1L, 2L));
+  }
+
+  public static class Kitchen {
+    public ListenableFuture<Integer> ofGuava() {
+      return SettableFuture.create();
+    }
+
+    public List<Single<Integer>> singles() {
+      return List.of(Single.just(1));
+    }
+
+    public Sequence<Integer> sequence() {
+      return SequencesKt.sequenceOf(1, 2);
+    }
+  }
+
+  @Test
+  void workThatNobodyAwaitsIsNamedAsSuch() {
+    String name = share(new Kitchen());
+    assertThatThrownBy(() -> call(name, "singles")).hasMessageContaining("nobody subscribes")
+        .hasMessageNotContaining("getters");
+    assertThatThrownBy(() -> call(name, "sequence")).hasMessageContaining("toList()")
+        .hasMessageNotContaining("getters");
+    try (LogLines log = new LogLines("io.holdfast.model.binding.CopyWatch")) {
+      call(name, "of_guava");
+      assertThat(log.messages()).singleElement().asString().contains("SettableFuture", "CompletionStage");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.holdfast.model.binding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -26,6 +27,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -142,5 +144,19 @@ class ItemAnnotationsTest {
   void aSerializerAloneWritesAndTheReaderIsRefusedByName() {
     assertThat(ValueJson.toText(JavaValues.toValue(new OnlyWritten()))).isEqualTo("{\"listed\":[\"a\"]}");
     assertThatThrownBy(() -> TypeModel.of(SharedQueue.class, OnlyWritten.class)).hasMessageContaining("'listed'");
+  }
+
+  @JsonIgnoreProperties("pin")
+  static class Form extends HashMap<String, String> {
+    private static final long serialVersionUID = 1;
+  }
+
+  @Test
+  void theLogSaysThatTheAnnotationsOfAContainersClassHideNothing() {
+    try (LogLines watched = new LogLines(CopyWatch.class)) {
+      JavaValues.toValue(new Form());
+      JavaValues.toValue(new Form());
+      assertThat(watched.messages()).singleElement().asString().contains("Form", "@JsonIgnoreProperties", "all");
+    }
   }
 }
