@@ -8,7 +8,7 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.binding.ResultLimit;
-import io.holdfast.model.plain.LazyResult;
+import io.holdfast.model.plain.ResultShape;
 import io.holdfast.value.Value;
 import java.io.Serializable;
 import java.lang.invoke.MethodType;
@@ -32,12 +32,17 @@ public final class FunctionModel {
 
   private final Parameters parameters;
   private final Conversion result;
+  private final ResultShape shape;
 
   private FunctionModel(String name, List<ParameterModel> parameters, JavaType result) {
     this.parameters = new Parameters(name, parameters);
-    LazyResult lazy = LazyResult.of(result.getRawClass());
+    shape = ResultShape.of(Void.class, result);
     this.result = new Conversions(Conversions.TypeUse.PLAIN_RESULT)
-        .of(lazy == null ? MethodForm.awaited(result) : lazy.contentOf(result));
+        .of(!shape.hasLazy() ? MethodForm.awaited(result) : shape.hasMany() ? shape.item() : shape.awaited());
+  }
+
+  public ResultShape shape() {
+    return shape;
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.holdfast.client.worker;
 
 import io.holdfast.model.FunctionModel;
-import io.holdfast.model.plain.LazyResult;
+import io.holdfast.model.plain.PendingResult;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.types.pool.TaskAnswer;
 import io.holdfast.types.pool.WorkerTask;
@@ -58,9 +58,9 @@ final class OfferedFunction implements Offer {
     CallFunction<Value> call = (CallFunction<Value>) task;
     threads.execute(() -> {
       begin(call.id());
-      TaskAnswer<Value> given = Answers.of(call.id(), () -> LazyResult.started(
-          body.run(model.bind(Answers.arguments(call.args(), call.named()))), name, model::resultValue),
-          model::resultValue);
+      TaskAnswer<Value> given = Answers.of(call.id(), () -> PendingResult.started(
+          body.run(model.bind(Answers.arguments(call.args(), call.named()))), null, model.shape(), name,
+          model::resultValue), model::resultValue);
       end(call.id());
       answer.accept(given);
     });

@@ -2,12 +2,12 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.model.call.Cancellation;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -57,31 +57,27 @@ public record LazyResult(Class<?> source, Method subscribe, boolean hasMany) {
     return MethodForm.supertype(declared, source).containedTypeOrUnknown(0);
   }
 
-  /**
-   * Subscribes to a result if it is lazy, and returns any other result as it is.
-   *
-   * @see #start
-   */
-  public static Object started(Object result, String operation, Function<Object, Value> item) {
-    LazyResult lazy = result == null ? null : of(result.getClass());
-    return lazy == null ? result : lazy.start(result, operation, item);
+  /** Returns null unless a future or a lazy result with this content holds work. A concrete class is data there. */
+  static LazyResult inside(JavaType content) {
+    return content.isAbstract() ? of(content.getRawClass()) : null;
   }
 
   /**
    * Subscribes on this thread.
    *
    * @param item converts one of many values
+   * @param cancellation is told how to cancel the subscription
    * @return the only value, or null if there is none; or the converted list of many
    */
-  Future<?> start(Object result, String operation, Function<Object, Value> item) {
+  Future<?> start(Object result, String operation, Function<Object, Value> item, Consumer<Runnable> cancellation) {
     if (subscribe.getParameterCount() == 0) {
       CompletionStage<?> stage = (CompletionStage<?>) ReactiveCalls.call(subscribe, result);
-      Cancellation.offer(() -> stage.toCompletableFuture().cancel(false));
+      cancellation.accept(() -> stage.toCompletableFuture().cancel(false));
       return Future.fromCompletionStage(stage);
     }
     ResultSubscriber subscriber = new ResultSubscriber(hasMany ? new ResultItems(operation, item) : null);
     ReactiveCalls.call(subscribe, result, ReactiveCalls.implement(subscribe.getParameterTypes()[0], subscriber));
-    Cancellation.offer(subscriber::cancel);
+    cancellation.accept(subscriber::cancel);
     return subscriber.result();
   }
 }

@@ -65,6 +65,7 @@ public final class PlainClass {
   private final Conversions arguments = new Conversions(Conversions.TypeUse.ANY);
   private final List<PlainMethod> callable = new ArrayList<>();
   private final SortedMap<String, String> reasons = new TreeMap<>();
+  private final Set<Method> withLazyResult = new HashSet<>();
 
   /**
    * Reads a class.
@@ -272,6 +273,9 @@ public final class PlainClass {
     try {
       ResultShape.requireNoCoroutine(method);
       ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
+      if (shape.hasLazy()) {
+        withLazyResult.add(method);
+      }
       Conversions parameters = isSimple ? arguments : new Conversions(Conversions.TypeUse.ANY, this::isRemote);
       MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
       boolean takesReferences = parameters.hasReferences()
@@ -338,7 +342,7 @@ public final class PlainClass {
               + "' to expose"));
       IllegalArgumentException refusal = MethodForm.refusal(leftOut, reasons.get(Signatures.of(leftOut))
           + "; or leave the method out of those to expose");
-      if (proxy == null && LazyResult.of(leftOut.getReturnType()) == null) {
+      if (proxy == null && !withLazyResult.contains(leftOut)) {
         throw refusal;
       }
       // Version 0.7 did not see these type arguments, and the deployments that it accepted must still start.

@@ -52,20 +52,18 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
           + "in the arguments of this exception. Call a method that returns its data";
       throw new Failed("TypeError", why, List.of(why, arraysIn(arguments)), "");
     }
-    LazyResult lazy = result == null || result == target ? null
-        : shape.future() == null && shape.awaited().isJavaLangObject() ? LazyResult.of(result.getClass())
-        : shape.lazy();
-    if (lazy != null) {
-      Future<?> started = lazy.start(result, form.name(), itemWriter(scope));
-      return lazy.hasMany() ? started : started.map(awaited -> unwrap(target, awaited, overload, scope));
-    } else if (shape.future() == null) {
+    int depth = shape.depth();
+    if (shape.future() == null && (depth == 0 || !PendingResult.isOne(result, target))) {
       return unwrap(target, result, overload, scope);
+    } else if (result == null) {
+      return null;
     }
-    Future<?> later = result instanceof CompletionStage<?> stage ? Future.fromCompletionStage(stage)
-        : (Future<?>) result;
+    Future<?> later = depth == 1 && result instanceof Future<?> future ? future
+        : (Future<?>) PendingResult.started(result, target, shape, form.name(), itemWriter(scope));
     // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
-    return later == null || shape.item() == null && !shape.takesProxy() ? later
-        : later.map(awaited -> unwrap(target, awaited, overload, scope));
+    boolean isLazy = shape.hasLazy() || !(result instanceof Future || result instanceof CompletionStage);
+    return !isLazy && shape.item() == null && !shape.takesProxy() ? later
+        : later.map(awaited -> awaited instanceof Value ? awaited : unwrap(target, awaited, overload, scope));
   }
 
   /** Whether it changes nothing. */

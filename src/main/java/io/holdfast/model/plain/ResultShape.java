@@ -32,9 +32,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param item the type of the items of a stream, iterator, enumeration or publisher; null for any other result
  * @param mayBeItself whether the method can return its own object
  * @param lazy null unless the result needs a subscriber
+ * @param inner the shape of a lazy result inside this one; null if none is declared
  */
 @ApiStatus.Internal
-public record ResultShape(Class<?> future, JavaType awaited, JavaType item, boolean mayBeItself, LazyResult lazy) {
+public record ResultShape(Class<?> future, JavaType awaited, JavaType item, boolean mayBeItself, LazyResult lazy,
+    ResultShape inner) {
+  /** Where the declaration does not say how deep they are nested. A future may even hold itself. */
+  private static final int MOST_WRAPPERS = 8;
   private static final List<Class<?>> FUTURES = List.of(Future.class, CompletionStage.class);
   private static final List<Class<?>> SEQUENCES = List.of(BaseStream.class, Iterator.class, Enumeration.class);
   private static final Map<Class<?>, Function<List<?>, Object>> OF_LIST = Map.of(
@@ -53,14 +57,32 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
     JavaType later = lazy == null ? contentOf(returned, FUTURES) : lazy.contentOf(returned);
     if (lazy != null && lazy.hasMany()) {
       return new ResultShape(returned.getRawClass(),
-          TypeFactory.defaultInstance().constructCollectionType(List.class, later), later, false, lazy);
+          TypeFactory.defaultInstance().constructCollectionType(List.class, later), later, false, lazy, null);
+    } else if (later != null && !later.isTypeOrSuperTypeOf(owner) && LazyResult.inside(later) != null) {
+      ResultShape inner = of(owner, later);
+      return new ResultShape(returned.getRawClass(), inner.awaited, inner.item, inner.mayBeItself, lazy, inner);
     }
     JavaType awaited = later == null ? returned : later;
     Class<?> raw = awaited.getRawClass();
     // A class of data may be an iterator besides.
     JavaType item = raw != owner && awaited.isAbstract() ? contentOf(awaited, SEQUENCES) : null;
     return new ResultShape(later == null ? null : returned.getRawClass(), awaited, item,
-        item == null && raw.isAssignableFrom(owner), lazy);
+        item == null && raw.isAssignableFrom(owner), lazy, null);
+  }
+
+  /** Returns true if the declaration names a lazy result. */
+  public boolean hasLazy() {
+    return lazy != null || inner != null;
+  }
+
+  /** Returns true if the innermost lazy result has many values. */
+  public boolean hasMany() {
+    return inner != null ? inner.hasMany() : lazy != null && lazy.hasMany();
+  }
+
+  /** The most futures and lazy results that can be around the data. */
+  int depth() {
+    return inner != null ? 1 + inner.depth() : awaited.isJavaLangObject() ? MOST_WRAPPERS : future == null ? 0 : 1;
   }
 
   /** Throws an {@link IllegalArgumentException} for a method that gives its result to a coroutine. */
@@ -122,7 +144,9 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
   }
 
   private Conversion reader(Conversions conversions, Function<JavaType, Conversion> copies) {
-    if (item != null && OF_LIST.containsKey(awaited.getRawClass())) {
+    if (inner != null) {
+      return lazyReader(inner.reader(conversions, copies));
+    } else if (item != null && OF_LIST.containsKey(awaited.getRawClass())) {
       Conversion list = conversions.of(TypeFactory.defaultInstance().constructCollectionType(List.class, item));
       return Conversion.of(list.expects(), value -> value == Value.none() ? null
           : OF_LIST.get(awaited.getRawClass()).apply(Collections.unmodifiableList((List<?>) list.toJava(value))),
@@ -133,6 +157,20 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
     Conversion copy = readerOfCopy(copies);
     return Conversion.of(copy.expects(), value -> value instanceof RefValue ? value : copy.toJava(value),
         copy::toValue);
+  }
+
+  /** The host has subscribed already, so the caller's lazy result only repeats the answer. */
+  private Conversion lazyReader(Conversion data) {
+    if (takesProxy()) {
+      throw new IllegalArgumentException("a proxy cannot put itself into a nested " + inner.future.getName()
+          + "; declare only one future or lazy result");
+    }
+    LazyAnswer answer = LazyAnswer.of(inner.future);
+    return Conversion.of(data.expects(), value -> {
+      Future<?> read = Future.succeededFuture(value == Value.none() && inner.lazy.hasMany() ? null
+          : data.toJava(value));
+      return answer.calling(() -> read);
+    }, data::toValue);
   }
 
   private Conversion readerOfCopy(Function<JavaType, Conversion> copies) {

@@ -27,6 +27,10 @@ class AbortedResultsTest extends WithHost {
       return Mono.never().doOnCancel(cancelled::complete);
     }
 
+    public Future<Mono<Object>> nested() {
+      return Future.succeededFuture(mono());
+    }
+
     public Uni<Object> uni() {
       return Uni.createFrom().nothing().onCancellation().invoke(cancelled::complete);
     }
@@ -37,7 +41,7 @@ class AbortedResultsTest extends WithHost {
   }
 
   @ParameterizedTest
-  @CsvSource({"mono, EVENT_LOOP", "uni, WORKER", "single, EVENT_LOOP"})
+  @CsvSource({"mono, EVENT_LOOP", "nested, EVENT_LOOP", "uni, WORKER", "single, EVENT_LOOP"})
   void theEndOfItsCallCancelsIt(String method, ThreadingModel model) {
     Silent silent = new Silent();
     await(vertx().deployVerticle(SharedVerticle.ofPlain(method, silent), new DeploymentOptions()

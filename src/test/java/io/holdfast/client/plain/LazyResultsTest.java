@@ -18,9 +18,15 @@ import io.reactivex.rxjava3.core.Observable;
 import io.reactivex.rxjava3.core.Single;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kotlin.sequences.Sequence;
@@ -28,6 +34,7 @@ import kotlin.sequences.SequenceScope;
 import kotlin.sequences.SequencesKt;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -59,6 +66,38 @@ class LazyResultsTest extends WithHost {
 
     default Object undeclared() {
       return mono();
+    }
+
+    default Future<Mono<Integer>> inFuture() {
+      return Future.succeededFuture(mono());
+    }
+
+    default CompletionStage<Uni<Integer>> inStage() {
+      return CompletableFuture.supplyAsync(this::uni, CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS));
+    }
+
+    default Mono<Single<Integer>> inMono() {
+      return Mono.just(single());
+    }
+
+    default Future<Object> undeclaredInFuture() {
+      return inFuture().map(mono -> mono);
+    }
+
+    default Object undeclaredFuture() {
+      return inFuture();
+    }
+
+    default Object undeclaredStage() {
+      return inStage();
+    }
+
+    default Future<Flux<Integer>> fluxInFuture() {
+      return Future.succeededFuture(flux());
+    }
+
+    default CompletionStage<Mono<Boolean>> subscribesOnLoop() {
+      return inStage().thenApply(any -> Mono.fromCallable(Context::isOnEventLoopThread));
     }
 
     default Flux<Integer> flux() {
@@ -131,6 +170,42 @@ class LazyResultsTest extends WithHost {
   }
 
   @Test
+  void aLazyResultInsideAFutureIsSubscribedToOnce() {
+    String name = share(new CountingTill());
+    assertThat(Stream.of("in_future", "in_stage", "in_mono", "undeclared_in_future", "undeclared_future",
+        "undeclared_stage", "flux_in_future", "subscribes_on_loop").map(each -> call(name, each)))
+        .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, List.of(1L, 2L, 3L), true);
+    Till till = objects.blocking().existing(Till.class, name);
+    assertThat(List.of(await(till.inFuture()).block(), till.inMono().block().blockingGet())).containsExactly(7, 8);
+    assertThat(await(till.fluxInFuture()).toIterable()).containsExactly(1, 2, 3);
+  }
+
+  public static class Unusual {
+    public Future<Mono<Thread>> thread() {
+      return Future.succeededFuture(Mono.empty());
+    }
+
+    public Future<Ticker> ticker() {
+      return Future.succeededFuture(new Ticker());
+    }
+  }
+
+  public static class Ticker implements Publisher<Integer> {
+    public int price = 3;
+
+    @Override
+    public void subscribe(Subscriber<? super Integer> subscriber) {
+    }
+  }
+
+  @Test
+  void aReleasedDeploymentStillStartsAndABeanThatPublishesStaysData() {
+    String name = share(new Unusual(), "thread", "ticker");
+    assertThatThrownBy(() -> call(name, "thread")).hasMessageContaining("java.lang.Thread");
+    assertThat(call(name, "ticker")).isEqualTo(Map.of("price", 3L));
+  }
+
+  @Test
   void anEndlessResultIsCancelledAtTheLimit() {
     String name = share(new CountingTill());
     for (String operation : List.of("endless_flux", "endless_observable")) {
@@ -148,6 +223,8 @@ class LazyResultsTest extends WithHost {
     assertThat(call("till", "mono")).isEqualTo(1L);
     await(workers.offer("count", (Integer last) -> Flux.range(1, last)));
     assertThat(call("workers", "call", "count", List.of(2))).isEqualTo(List.of(1L, 2L));
+    await(workers.offer("later", (Integer last) -> Future.succeededFuture(Flux.range(1, last))));
+    assertThat(call("workers", "call", "later", List.of(2))).isEqualTo(List.of(1L, 2L));
   }
 
   public static class Kitchen {
