@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import io.holdfast.model.Names;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,10 +47,35 @@ final class RecordMapper {
   /** These annotations reach into a component, so its usual conversion would skip them. */
   static boolean isLeftToJackson(Annotated component) {
     JsonDeserialize reader = component.getAnnotation(JsonDeserialize.class);
-    return Stream.of(JsonSerialize.class, JsonAnyGetter.class, JsonAnySetter.class, JsonIncludeProperties.class)
-        .anyMatch(component::hasAnnotation) || reader != null && reader.as() == Void.class
-        || component.hasAnnotation(JsonIgnoreProperties.class)
-            && JacksonMarks.matters(component.getAnnotation(JsonIgnoreProperties.class));
+    if (Stream.of(JsonSerialize.class, JsonAnyGetter.class, JsonAnySetter.class).anyMatch(component::hasAnnotation)
+        || reader != null && reader.as() == Void.class) {
+      return true;
+    }
+    JsonIgnoreProperties ignored = component.getAnnotation(JsonIgnoreProperties.class);
+    return (component.hasAnnotation(JsonIncludeProperties.class) || ignored != null && JacksonMarks.matters(ignored))
+        && (reader != null || !isBeyondJackson(component instanceof AnnotatedMethod setter
+            && setter.getParameterCount() == 1 ? setter.getParameterType(0) : component.getType()));
+  }
+
+  /**
+   * Returns true if Jackson cannot write the type or its items and read them back. {@link HiddenProperties} converts
+   * only these components, because the others are stored in Jackson's form.
+   */
+  private static boolean isBeyondJackson(JavaType type) {
+    Class<?> raw = type.getRawClass();
+    if (type.isContainerType()) {
+      return isBeyondJackson(type.getContentType());
+    } else if (raw.getName().startsWith("java.util.Optional")) {
+      return lacksModule("Jdk8") || raw == Optional.class && isBeyondJackson(type.containedTypeOrUnknown(0));
+    } else if (raw.getPackageName().equals("java.time")) {
+      return !raw.isEnum() && lacksModule("jsr310");
+    }
+    return SealedConversion.isOfKotlin(type) || SealedConversion.isOne(raw) && !BeanReading.choosesItsClass(type)
+        && !raw.isAnnotationPresent(JsonDeserialize.class);
+  }
+
+  private static boolean lacksModule(String name) {
+    return MAPPER.getRegisteredModuleIds().stream().noneMatch(id -> id.toString().contains(name));
   }
 
   private static ObjectMapper mapper() {
