@@ -17,24 +17,34 @@ record ExceptionCopy(Throwable made, List<String> missing) {
   private static final String MESSAGE = "its message";
 
   /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
-  static ExceptionCopy constructed(Class<?> type, Failed failure) {
-    ExceptionCopy copy = of(failure, message -> construct(type, message));
-    return copy != null ? copy : of(failure, message -> construct(type));
+  static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
+    ExceptionCopy copy = of(failure, keepsNull, message -> construct(type, message));
+    return copy != null ? copy : of(failure, false, message -> construct(type));
   }
 
   /** Runs no constructor of a user's class. Null if that is impossible. */
-  static ExceptionCopy allocated(Class<?> type, Failed failure) {
-    return of(failure, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure)));
+  static ExceptionCopy allocated(Class<?> type, Failed failure, boolean keepsNull) {
+    return of(failure, keepsNull, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure)));
   }
 
   /** A class may put words around the text that it is given, and the failure's message has those already. */
-  private static ExceptionCopy of(Failed failure, Function<String, Throwable> maker) {
+  private static ExceptionCopy of(Failed failure, boolean keepsNull, Function<String, Throwable> maker) {
+    ExceptionCopy silent = keepsNull && hadNoMessage(failure) ? filled(maker.apply(null), failure) : null;
+    if (silent != null && !silent.missing.contains(MESSAGE)) {
+      return silent;
+    }
     String message = failure.getMessage();
     ExceptionCopy first = filled(maker.apply(message), failure);
     String whole = first == null || !first.missing.contains(MESSAGE) ? "" : messageOf(first.made, failure);
     int start = whole.indexOf(message);
     int end = start + 2 * message.length() - whole.length();
     return start < 0 || end < start ? first : filled(maker.apply(message.substring(start, end)), failure);
+  }
+
+  /** Only the first line of the stack tells a null message from a blank one, or from the name of the class. */
+  private static boolean hadNoMessage(Failed failure) {
+    return failure.getMessage().equals(failure.type())
+        && failure.remoteStack().lines().limit(1).anyMatch(failure.type()::equals);
   }
 
   private static ExceptionCopy filled(Throwable made, Failed failure) {

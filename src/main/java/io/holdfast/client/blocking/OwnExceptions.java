@@ -40,7 +40,10 @@ final class OwnExceptions {
   private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-  /** Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which released programs catch. */
+  /**
+   * Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which released programs catch. The name
+   * of the class then also replaces a null message, because those programs may use a message unchecked.
+   */
   OwnExceptions(Class<?> view, boolean throwsAll) {
     loader = RemoteTypes.isOfJdk(view) ? Thread.currentThread().getContextClassLoader() : view.getClassLoader();
     this.throwsAll = throwsAll;
@@ -61,8 +64,8 @@ final class OwnExceptions {
           || allowed.stream().noneMatch(each -> each.isAssignableFrom(type))) {
         continue;
       }
-      ExceptionCopy constructed = named == null ? null : ExceptionCopy.constructed(type, failure);
-      ExceptionCopy best = isTrue(constructed) ? constructed : ExceptionCopy.allocated(type, failure);
+      ExceptionCopy constructed = named == null ? null : ExceptionCopy.constructed(type, failure, throwsAll);
+      ExceptionCopy best = isTrue(constructed) ? constructed : ExceptionCopy.allocated(type, failure, throwsAll);
       if (loss == null && !isTrue(best)) {
         loss = "a copy lacks " + (best == null ? "its fields" : String.join(", ", best.missing()));
       }
@@ -86,7 +89,7 @@ final class OwnExceptions {
   /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
   private boolean staysFailed(Failed failure, List<Class<?>> allowed) {
     return !throwsAll && allowed.stream().filter(each -> namesOf(failure).contains(each.getName()))
-        .allMatch(each -> ExceptionCopy.constructed(each, failure) == null);
+        .allMatch(each -> ExceptionCopy.constructed(each, failure, false) == null);
   }
 
   /** Whether {@link #of} may read a class file, which an event loop must not. */

@@ -274,6 +274,18 @@ class OwnExceptionsTest extends WithHost {
   }
 
   @Test
+  void aNullMessageStaysNullUnlessReleasedProgramsMayReadIt() {
+    for (Exception original : List.of(new IllegalStateException(), new Refused(404, null), new SQLException(),
+        new IOException(IOException.class.getName()))) {
+      String name = share(FailingGateway.with(original));
+      assertThatThrownBy(objects.blocking().remote(Gateway.class, name)::open).hasSameClassAs(original)
+          .hasMessage(original.getMessage());
+      assertThatThrownBy(objects.blocking().existing(Gateway.class, name)::open).hasSameClassAs(original)
+          .hasMessage(original.getClass().getName());
+    }
+  }
+
+  @Test
   void aWorkerSendsTheFields() {
     await(host().create("pool", "workers", DictValue.of()));
     await(Workers.attach(objects).offer("gateway", FailingGateway.class));
