@@ -15,6 +15,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record MethodList(SortedMap<String, String> reasons) {
   public static final MethodList NONE = new MethodList(Collections.emptySortedMap());
+  static final String RENAMED = "Kotlin renames a function that takes or returns a value class, such as a Result, a "
+      + "Duration or a UInt; add a function that uses the underlying type";
 
   public static boolean isSignature(String name) {
     return name.endsWith(")");
@@ -32,7 +34,17 @@ public record MethodList(SortedMap<String, String> reasons) {
 
   /** Says why methods of this name were left out; empty if none was. */
   public String explain(String name) {
+    if (!has(name)) {
+      return explainRenamed(name);
+    }
     return leftOut(named(name)).entrySet().stream().map(each -> each.getKey() + " is not shared: " + each.getValue())
+        .collect(Collectors.joining(". "));
+  }
+
+  /** Kotlin compiles {@code pay} to {@code pay-abc123}. A simple class shares that name, as it always has. */
+  private String explainRenamed(String name) {
+    return reasons.subMap(name + "-", name + ".").entrySet().stream()
+        .map(each -> name + " is not shared: " + (each.getValue().isEmpty() ? RENAMED : each.getValue())).distinct()
         .collect(Collectors.joining(". "));
   }
 

@@ -307,7 +307,8 @@ public final class PlainClass {
 
   private void requireWorksRemotely(Method method) {
     if (!NAME.matcher(method.getName()).matches()) {
-      throw new IllegalArgumentException("other languages cannot spell its name; call it from another method");
+      throw new IllegalArgumentException(method.getName().contains("-") ? MethodList.RENAMED
+          : "other languages cannot spell its name; call it from another method");
     } else if (Stream.of(method.getGenericParameterTypes()).anyMatch(PlainClass::isFilled)) {
       throw new IllegalArgumentException("it would move items into a copy of the caller's collection; call a method "
           + "that returns them");
@@ -339,7 +340,8 @@ public final class PlainClass {
       Method leftOut = all.stream()
           .filter(each -> each.getName().equals(name) && reasons.containsKey(Signatures.of(each))).findFirst()
           .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no public method '" + name
-              + "' to expose"));
+              + "' to expose" + (Stream.of(type.getMethods()).anyMatch(each -> each.getName().startsWith(name + "-"))
+                  ? ": " + MethodList.RENAMED : "")));
       IllegalArgumentException refusal = MethodForm.refusal(leftOut, reasons.get(Signatures.of(leftOut))
           + "; or leave the method out of those to expose");
       if (proxy == null && !withLazyResult.contains(leftOut)) {
