@@ -59,6 +59,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.plain.FrameworkProxy;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
@@ -882,7 +883,11 @@ public final class Host implements Shareable {
   }
 
   static String typeNameOf(Class<?> plain) {
-    return plain.getSimpleName().isEmpty() ? "plain" : Names.snakeCase(plain.getSimpleName()); // or it is anonymous
+    Class<?> written = FrameworkProxy.writtenType(plain);
+    String name = written.isAnonymousClass() ? "plain" : Names.snakeCase(written.getSimpleName());
+    // Clients choose a proxy by this name, and released ones never took a generated class for a built-in type.
+    return written != plain && BuiltInTypes.all().stream().anyMatch(each -> each.name().equals(name))
+        ? "plain_" + name : name;
   }
 
   /**

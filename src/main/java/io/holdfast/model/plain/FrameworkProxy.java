@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds the declarations behind a class that a framework has generated. Generated methods lack type arguments,
  * parameter names and annotations. Calls still go through the proxy, so its advice runs.
  */
-final class FrameworkProxy {
+@ApiStatus.Internal
+public final class FrameworkProxy {
   /** How CGLIB, Spring, Guice, Javassist, Weld, OpenWebBeans, Byte Buddy and the JVM name what they generate. */
   private static final Pattern GENERATED = Pattern.compile("\\$\\$(SpringCGLIB|EnhancerBy|Owb|Lambda)|_\\$\\$_"
       + "|\\$(HibernateProxy|ByteBuddy|MockitoMock)(\\$|$)");
@@ -27,11 +29,11 @@ final class FrameworkProxy {
   private static final String KNOWS_TARGET = "org.springframework.core.DecoratingProxy";
 
   private final Class<?> behind;
+  private final List<Class<?>> interfaces = new ArrayList<>();
   private final List<Method> declarations;
 
   /** The instance is null if there is none yet. */
   FrameworkProxy(Class<?> generated, Object instance) {
-    List<Class<?>> interfaces = new ArrayList<>();
     Class<?> written = generated;
     for (; isGenerated(written); written = written.getSuperclass()) {
       Stream.of(written.getInterfaces()).filter(each -> !OF_FRAMEWORK.matcher(each.getName()).lookingAt())
@@ -41,6 +43,15 @@ final class FrameworkProxy {
         .filter(target -> interfaces.stream().noneMatch(each -> knowsMore(each, target))).orElse(generated);
     declarations = Stream.concat(Stream.of(written), interfaces.stream()).flatMap(each -> Stream.of(each.getMethods()))
         .toList();
+  }
+
+  /** Returns the class or the first interface behind a generated class, and any other class as it is. */
+  public static Class<?> writtenType(Class<?> type) {
+    if (!isGenerated(type)) {
+      return type;
+    }
+    FrameworkProxy proxy = new FrameworkProxy(type, null);
+    return proxy.behind != type || proxy.interfaces.isEmpty() ? proxy.behind : proxy.interfaces.get(0);
   }
 
   static boolean isGenerated(Class<?> type) {

@@ -12,6 +12,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.bytebuddy.ByteBuddy;
@@ -102,5 +103,17 @@ class FrameworkProxiesTest extends WithHost {
     assertThat(call(name, "is_frozen")).isEqualTo(false);
     assertThatThrownBy(() -> call(name, "join", List.of(1))).isInstanceOf(NoSuchOperation.class)
         .hasMessageContaining("java.lang.Thread");
+  }
+
+  public interface Counter {
+    int next();
+  }
+
+  @Test
+  void errorsNameTheClassOrTheInterfaceBehindTheProxy() {
+    Counter likeBuiltIn = () -> 1;
+    Map.of("almanac", Proxying.SUBCLASS.around(new Almanac()), "years", Proxying.INTERFACES.around(new Almanac()),
+        "plain_counter", likeBuiltIn).forEach((type, bean) -> assertThatThrownBy(() -> call(share(bean), "absent"))
+            .hasMessageContaining(type + " has no operation"));
   }
 }
