@@ -9,7 +9,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Strict;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.SharedType;
+import io.holdfast.object.Failures;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -57,11 +59,21 @@ class HiddenFieldsTest extends HttpHost {
   public record LastLogin(Optional<HidingLogin> login) {
   }
 
+  static final class LoginRefused extends RuntimeException {
+    final String password = SECRET;
+
+    LoginRefused() {
+      super("refused");
+    }
+  }
+
   @SharedType("hiding")
   public interface Hiding {
     Future<AllPlaces> all();
 
     Future<Void> keep();
+
+    Future<Void> refuse();
   }
 
   @SharedType("strict_hiding")
@@ -88,6 +100,11 @@ class HiddenFieldsTest extends HttpHost {
     public Future<Void> keep() {
       setState(new LastLogin(Optional.of(login)));
       return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> refuse() {
+      throw new LoginRefused();
     }
   }
 
@@ -131,6 +148,17 @@ class HiddenFieldsTest extends HttpHost {
     program.call(PROFILE + "keep", "");
     assertThat(program.get(PROFILE + "state").toString()).contains("\"state\":{\"login\":{\"name\":\"ann\"}}");
     assertThat(program.get(PROFILE + "state?tagged=true").toString()).contains(SECRET);
+  }
+
+  @Test
+  void anErrorLacksTheFieldsOfItsException() {
+    assertThat(((Failed) Failures.of(new LoginRefused())).attributes()).asString().contains(SECRET);
+    Program repeating = program().with("Idempotency-Key", "refused");
+    for (String path : List.of(PROFILE + "refuse", PROFILE + "refuse?tagged=true", "/api/objects/hiding%2F1/refuse")) {
+      assertThat(program().post(path, "").toString()).contains("422", "LoginRefused").doesNotContain(SECRET);
+    }
+    assertThat(List.of(repeating.post(PROFILE + "refuse", ""), repeating.post(PROFILE + "refuse", "")))
+        .allSatisfy(answer -> assertThat(answer.toString()).contains("LoginRefused").doesNotContain(SECRET));
   }
 
   @Test
