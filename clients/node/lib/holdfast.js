@@ -100,8 +100,13 @@ class Holdfast {
     const name = asKey(given);
     if (typeof name === 'object' && options === undefined) return this.object(type, undefined, name);
     const isByName = name !== undefined && name !== null;
+    const { replacements } = this.#session;
+    const expires = options?.ttl_ms > 0;
+    const create = () => this.host.create(type, name, options);
+    const search = expires ? create : replacements.watching(create);
     const target = new Target(async () => {
-      const made = referenceTo(await this.host.create(type, name, options));
+      const made = referenceTo(await search());
+      if (expires) replacements.expires(made.name); // for the other proxies of the name
       this.#unmade.made(name);
       return made;
     }, { isByName });
@@ -164,11 +169,12 @@ class Holdfast {
   /** The object that has this name, and later the next one. */
   async find(given) {
     const name = asKey(given);
-    const reference = referenceTo(await this.host.find(name));
+    const search = this.#session.replacements.watching(() => this.host.find(name));
+    const reference = referenceTo(await search());
     if (reference.incarnation === 0) return this.#actor(reference);
     const { type } = reference;
     return this.#proxy(type, new Target(async () => {
-      const next = referenceTo(await this.host.find(name));
+      const next = referenceTo(await search());
       if (next.type === type) return next;
       throw new errors.WrongType(`'${name}' is a ${next.type} now, not a ${type}; find it again`);
     }, { reference, isByName: true }));

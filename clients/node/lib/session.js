@@ -7,8 +7,10 @@ const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
 const { Listeners } = require('./listeners.js');
 const { Lookout, PING_EVERY_MS, SILENT_MS } = require('./lookout.js');
 const { Outbox } = require('./outgoing.js');
+const { Replacements } = require('./replacements.js');
 const { SessionLife } = require('./session-life.js');
 const { decode } = require('./values.js');
+const { hasExpired } = require('./versions.js');
 
 const GRACE_MS = 2_000; // for an answer that was sent before the deadline
 const GOODBYE_MS = 2_000;
@@ -64,6 +66,7 @@ class Session {
 
   listeners = new Listeners(this);
   outbox = new Outbox(this);
+  replacements = new Replacements();
 
   /** What the program gets for a reference in a result. */
   revive = (reference) => reference;
@@ -185,6 +188,7 @@ class Session {
    */
   call(call) {
     if (this.#closing) return Promise.reject(new errors.Unavailable('this client is closed'));
+    this.replacements.called(call);
     call.madeMs = performance.now();
     call.deadlineMs = call.timeout === undefined ? Infinity : call.madeMs + call.timeout;
     return new Promise((resolve, reject) => {
@@ -312,6 +316,7 @@ class Session {
 
   #refused(call, error) {
     const { code } = error;
+    if (hasExpired(error)) this.replacements.ends(call.name);
     const now = performance.now();
     if ((call.persists && (code === 'Unavailable' || code === 'Timeout')) // after a change of the owner, for a moment:
       || (code === 'Unavailable' && call.moved && now - call.repeatedMs < this.#options.patience)) {

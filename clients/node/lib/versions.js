@@ -44,4 +44,9 @@ function cameLate(error) {
   return error instanceof errors.ObjectGone && (error.late ?? CAME_LATE.test(error.message));
 }
 
-module.exports = { cameLate, explained, explainedFailure };
+/** Whether the object has ended because its time to live was over. */
+function hasExpired(error) {
+  return error instanceof errors.ObjectGone && error.message.includes("' has expired");
+}
+
+module.exports = { cameLate, explained, explainedFailure, hasExpired };

@@ -24,9 +24,10 @@ function operate(frame) {
   if (frame.address === 'holdfast.objects') {
     const [type, name] = op === 'find' ? [undefined, ...args] : args;
     if (!objects[name] && op === 'find') throw new errors.NoSuchObject(`no object is called '${name}'`);
+    const created = !objects[name];
     const object = objects[name] ??= { type, incarnation: ++incarnations, value: 0 };
     if (type && object.type !== type) throw new errors.WrongType(`'${name}' is a ${object.type}, not a ${type}`);
-    return { name, type: object.type, incarnation: object.incarnation };
+    return { name, type: object.type, incarnation: object.incarnation, created };
   }
   const name = frame.address.replace('holdfast.object.', '');
   const object = objects[name];
@@ -180,4 +181,74 @@ test('a watch says that it goes on at the next object', async () => {
     { number: 0, state: [] }, { number: 1, fact: 'became', parts: {} },
     { number: 0, state: [], incarnation: 2 }, { number: 1, fact: 'became', parts: {} },
   ]);
+});
+
+/** Collects the warnings about replaced objects until the test ends. */
+function warningsIn(t) {
+  const warnings = [];
+  t.mock.method(process, 'emitWarning', (text, { code }) => code === 'HOLDFAST_REPLACED_OBJECT' && warnings.push(text));
+  return warnings;
+}
+
+/** Uses the counter before and after its object is lost. */
+async function lose(name, counter) {
+  await counter.add();
+  delete objects[name];
+  assert.equal(await counter.add(), 1);
+}
+
+test('a client warns once when a name continues at another object', async (t) => {
+  const warnings = warningsIn(t);
+  await lose('hits', holdfast.counter('hits'));
+  await lose('hits', holdfast.counter('hits'));
+  assert.equal(warnings.length, 1);
+  assert.match(warnings[0], /^'hits' continues at a new object.*contents and holders.*pinned: true.*journal/);
+
+  objects.stock = { type: 'counter', incarnation: ++incarnations, value: 0 };
+  const stock = await holdfast.find('stock');
+  objects.stock = { type: 'counter', incarnation: ++incarnations, value: 7 };
+  assert.equal(await stock.add(), 8);
+  assert.match(warnings[1], /^'stock' continues at another object/);
+});
+
+test('its own drop excuses only the proxies from before it', async (t) => {
+  const warnings = warningsIn(t);
+  const [hits, lagging] = [holdfast.counter('hits'), holdfast.counter('hits')];
+  await lagging.add();
+  await hits.drop();
+  delete objects.hits;
+  await hits.add();
+  await lagging.add();
+  assert.deepEqual(warnings, []);
+  await lose('hits', hits);
+  assert.equal(warnings.length, 1);
+});
+
+test('it does not warn of an object that was meant to expire', async (t) => {
+  const warnings = warningsIn(t);
+  await lose('cart', holdfast.counter('cart', { ttl_ms: 1_000 }));
+  await holdfast.counter('timed').expireAfter(1_000);
+  await lose('timed', holdfast.counter('timed'));
+  const expired = holdfast.counter('expired');
+  await expired.add();
+  delete objects.expired;
+  behind = (frame, connection) => !connection.refuse(frame, 'ObjectGone', "the object 'expired' has expired; ask");
+  await expired.add();
+  assert.deepEqual(warnings, []);
+
+  await holdfast.counter('timed').neverExpire();
+  await lose('timed', holdfast.counter('timed'));
+  assert.equal(warnings.length, 1);
+});
+
+test('its warnings and its memory of drops have limits', async (t) => {
+  const warnings = warningsIn(t);
+  const forgotten = holdfast.counter('forgotten');
+  await forgotten.drop();
+  await Promise.all(Array.from({ length: 1_000 }, (_, i) => holdfast.counter(`dropped-${i}`).drop()));
+  await lose('forgotten', forgotten);
+  assert.equal(warnings.length, 1);
+  for (let i = 0; i < 25; i++) await lose(`hits-${i}`, holdfast.counter(`hits-${i}`));
+  assert.equal(warnings.length, 20);
+  assert.match(warnings.at(-1), /No more of these warnings follow$/);
 });

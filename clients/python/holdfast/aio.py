@@ -75,6 +75,8 @@ class _Objects(Objects):
             if name is None:
                 return at, Life(line, at.name), None
             line.unmade.pop(name, None)
+            if "ttl_ms" in options:
+                line.session.replacements.expires(name)  # for the other proxies of the name
             return at, None, Asked(type, options, filling, line.session.begun)
 
         if name is not None:

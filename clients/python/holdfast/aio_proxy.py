@@ -5,7 +5,7 @@ from typing import Any, Callable, Coroutine, Generator, Optional, Tuple, TypeVar
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
 from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
-from .proxy import HOST_PREFIX, MOST_MADE, Asked, Life, say_why
+from .proxy import HOST_PREFIX, MOST_MADE, Asked, Life, continue_at, say_why
 from .values import Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
@@ -99,7 +99,8 @@ class Proxy:
             made = await line.call(HOST_PREFIX, "create" if again else "find", '","args":' + arguments)
         except HoldfastError:
             return False
-        at.incarnation, asked.begun = made["incarnation"], line.session.begun
+        continue_at(line, at, asked, made)
+        asked.begun = line.session.begun
         if again and asked.fill is not None and made["created"]:
             await self._send(*asked.fill)
         return again
@@ -108,7 +109,7 @@ class Proxy:
         """Learns which object has the name now, or makes it again as a call would."""
         try:
             made = await self._line.call(HOST_PREFIX, "find", '","args":' + encoded((self._at.name,)))
-            self._at.incarnation = made["incarnation"]
+            continue_at(self._line, self._at, self._asked, made)
         except NoSuchObject as missing:
             if not await self._made_again("batch", missing):
                 raise

@@ -16,11 +16,12 @@ from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, Objec
                      Unavailable, Unknown, add_attributes, error_of)
 from .lanes import Lanes
 from .raised import as_raised
+from .replacements import ENDING, Replacements
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
-from .versions import came_late, explained, explained_failure
+from .versions import came_late, explained, explained_failure, has_expired
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -116,6 +117,12 @@ class Call:
     def name(self) -> str:
         """Of the object."""
         return self.prefix[len(SEND):].partition('"')[0].replace("holdfast.object.", "", 1)
+
+    @property
+    def plain_name(self) -> str:
+        """The same without the escapes of JSON."""
+        address: str = _scan(self.prefix, len(SEND) - 1)[0]
+        return address.replace("holdfast.object.", "", 1)
 
     def __str__(self) -> str:
         return "%s() on %s" % (self.op, self.prefix[len(SEND):].partition('"')[0])
@@ -214,6 +221,7 @@ class Session:
     def __init__(self, settings: Settings, opener: Opener) -> None:
         self.settings, self.opener = settings, opener
         self.unopened = Unopened(opener)
+        self.replacements = Replacements()
         self.pending: Dict[int, Call] = {}  # the unanswered calls by number, the oldest first
         self.kept: Dict[int, Call] = {}  # those whose answer the program does not have yet, but the host can take back
         self.last = 0  # the number of the latest call
@@ -263,6 +271,8 @@ class Session:
         try:
             if self.lanes.counted:
                 self.lanes.sent(call)
+            if call.op in ENDING:
+                self.replacements.called(call.plain_name, call.op)
             return self.frame(call)
         except BaseException:
             self.settle(call)
@@ -324,6 +334,8 @@ class Session:
             return None
         if frame.get("type") == "err":
             call.error = self._error(frame)
+            if has_expired(call.error):
+                self.replacements.ends(call.plain_name)
             if call.bound and (came_late(call.error)
                                or call.life == SEVERAL and isinstance(call.error, (NoSuchObject, ObjectGone))):
                 call.error = Replaced("%s was repeated, and its object is gone; it may have run before" % call)

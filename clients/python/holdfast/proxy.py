@@ -10,6 +10,7 @@ from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_program
 from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
+from .replacements import now
 from .sync import Connection
 from .values import Opener, Reference, encoded
 from .versions import came_late
@@ -48,13 +49,14 @@ class Asked:
     """What a program asked for by name. A host that has forgotten the object makes it again, unless it began with much
     data. So does one where the object has ended because it was idle."""
 
-    __slots__ = ("type", "options", "fill", "begun")
+    __slots__ = ("type", "options", "fill", "begun", "found_at")
 
     def __init__(self, type: str, options: Dict[str, Any], fill: Optional[Fill], begun: int) -> None:
         """@param begun: how many sessions the program had had when it last reached the object"""
         if fill is not None and len(fill[1]) > MOST_KEPT and "ttl_idle" not in options:
             type, fill = "", None
         self.type, self.options, self.fill, self.begun = type, options, fill, begun
+        self.found_at = now()
 
     def ends_when_idle(self) -> bool:
         """Whether the program expects the object to be gone now and then."""
@@ -68,6 +70,15 @@ class Asked:
 
     def __reduce__(self) -> Tuple[Any, ...]:
         return Asked, (self.type, self.options, self.fill, 0)
+
+
+def continue_at(line: Any, at: Reference, asked: Optional[Asked], made: Dict[str, Any]) -> None:
+    """The host has found or made this object for the name of a proxy."""
+    earlier, at.incarnation = at.incarnation, made["incarnation"]
+    if asked is not None and earlier != at.incarnation:
+        if "ttl_ms" not in asked.options:
+            line.session.replacements.replaced(made, asked.found_at)
+        asked.found_at = now()
 
 
 def say_why(at: Reference, op: str, error: HoldfastError) -> bool:
@@ -151,7 +162,8 @@ class Proxy:
                 made = found(line, "find", at.name)  # so that the next call knows which object it means
         except HoldfastError:
             return False
-        at.incarnation, asked.begun = made["incarnation"], line.session.begun
+        continue_at(line, at, asked, made)
+        asked.begun = line.session.begun
         if again and asked.fill is not None and made["created"]:
             self._send(*asked.fill)
         return again
@@ -159,7 +171,7 @@ class Proxy:
     def _find_again(self) -> None:
         """Learns which object has the name now, or makes it again as a call would."""
         try:
-            self._at.incarnation = found(self._line, "find", self._at.name)["incarnation"]
+            continue_at(self._line, self._at, self._asked, found(self._line, "find", self._at.name))
         except NoSuchObject as missing:
             if not self._made_again("batch", missing):
                 raise
@@ -240,6 +252,8 @@ def named(line: Any, at: Reference, asked: Asked) -> Proxy:
     """The proxy for an object that the program asked for by name."""
     proxy = proxy_of(line, at)
     asked.begun = line.session.begun
+    if "ttl_ms" in asked.options:
+        line.session.replacements.expires(at.name)  # for the other proxies of the name
     object.__setattr__(proxy, "_asked", asked)
     return proxy
 

@@ -33,6 +33,11 @@ def came_late(error: HoldfastError) -> bool:
     return isinstance(error, ObjectGone) and (error._late if error._about else bool(_CAME_LATE.search(str(error))))
 
 
+def has_expired(error: BaseException) -> bool:
+    """Whether the object has ended because its time to live was over."""
+    return isinstance(error, ObjectGone) and "' has expired" in str(error)
+
+
 def is_about(error: HoldfastError, name: str) -> bool:
     """Whether this is the object that is missing or gone."""
     return error._about == name if error._about else "'%s'" % name in str(error)

@@ -24,6 +24,7 @@ import io.holdfast.value.BoolValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.OlderHost;
+import io.holdfast.wire.Replacements;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -39,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the calls of one client. A request of the program becomes a numbered call, or several: when its object is gone,
@@ -59,6 +61,8 @@ final class CallMaker {
   private final LostHolds lostHolds;
   private final GivenUpCalls givenUp = new GivenUpCalls();
   private final LateResults lateResults = new LateResults();
+  private final Replacements replacements = new Replacements(LoggerFactory.getLogger(SharedObjects.class),
+      "To get ObjectGone instead, use objects.pinned(proxy). ");
   private final ListenerFeeds listeners = new ListenerFeeds(this);
   private final boolean withdraws = WaitRules.withdraws();
 
@@ -306,7 +310,18 @@ final class CallMaker {
       terms.taker().sends(call);
     }
     lostHolds.tellOverdue();
+    expectEnd(target.name(), request.operation());
     return call;
+  }
+
+  /** Before the call is sent, because the object's other callers may hear of its end first. */
+  private void expectEnd(String name, String operation) {
+    switch (operation) {
+      case "drop" -> replacements.ends(name);
+      case "expire_after" -> replacements.expires(name);
+      case "never_expire" -> replacements.neverExpires(name);
+      default -> { }
+    }
   }
 
   /** Makes a call in the present session that was never sent in its own. */
@@ -327,6 +342,9 @@ final class CallMaker {
   boolean goesOn(ClientCall call, HoldfastException failure) {
     CallRequest request = call.request();
     Reference at = request.at();
+    if (failure instanceof ObjectGone gone && OlderHost.hasExpired(gone)) {
+      replacements.ends(call.target().name());
+    }
     if (failure instanceof ObjectGone gone && at != null && at.isByName()
         && (!request.waits() || OlderHost.cameLate(gone))) {
       at.renew(call.target());
@@ -368,6 +386,10 @@ final class CallMaker {
 
   GivenUpCalls givenUp() {
     return givenUp;
+  }
+
+  Replacements replacements() {
+    return replacements;
   }
 
   LateResults lateResults() {

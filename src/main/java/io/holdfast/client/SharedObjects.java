@@ -31,6 +31,7 @@ import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.Replacements;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -71,7 +72,8 @@ import org.jetbrains.annotations.ApiStatus;
  * calls wait until the object is found or made.
  *
  * <p><b>Names.</b> A proxy that was asked for by name means the name: when its object is gone, the next call makes it
- * again, or finds the next one. A proxy for a reference means one object; so does one that was {@link #pinned}.
+ * again, or finds the next one. The log warns of that once, unless this client has asked for the end. A proxy for a
+ * reference means one object; so does one that was {@link #pinned}.
  *
  * <p><b>Threads.</b> A client and its proxies may be used from any thread. A method called on a Vert.x context
  * completes its Future on that context. Called from another thread, it completes the Future on an event loop, which
@@ -240,10 +242,14 @@ public final class SharedObjects implements ProxiesWithOptions {
           + " is not marked @SharedType, so no object can be made from it; to use an object that exists, call "
           + "existing()");
     }
-    Supplier<Future<RefValue>> search = () -> finder.create(declared.value(), name, options)
-        .map(SharedObjects::reference);
-    return declaration.cast(proxy(model(declaration, valueTypes),
-        name.isPresent() ? Reference.byName(name.get(), search) : Reference.toOneObject("", search)));
+    Supplier<Future<HostOperations.Created>> create = () -> finder.create(declared.value(), name, options);
+    Supplier<Future<RefValue>> search = () -> create.get().map(SharedObjects::reference);
+    boolean expires = Replacements.expiresWith(options);
+    if (expires) {
+      name.ifPresent(calls.replacements()::expires); // for the other proxies of the name
+    }
+    return declaration.cast(proxy(model(declaration, valueTypes), name.isEmpty() ? Reference.toOneObject("", search)
+        : Reference.byName(name.get(), expires ? search : new NameSearch(calls.replacements(), create))));
   }
 
   /**
@@ -275,7 +281,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   Reference named(String name) {
     given(name);
-    return Reference.byName(name, () -> finder.find(name).map(SharedObjects::reference));
+    return Reference.byName(name, new NameSearch(calls.replacements(), () -> finder.find(name)));
   }
 
   /** A typed proxy for the object that a reference means, and never for another one of the same name. */
@@ -316,7 +322,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     return new ObjectProxy(calls, received, model, reference, holder, hold, terms);
   }
 
-  private static RefValue reference(HostOperations.Created created) {
+  static RefValue reference(HostOperations.Created created) {
     return new RefValue(created.name(), created.type(), created.incarnation());
   }
 

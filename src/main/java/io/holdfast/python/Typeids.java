@@ -16,6 +16,7 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.Replacements;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a client gets when it calls a typeid: what the host declares for it, else a new object for the typeids of a
@@ -43,6 +45,7 @@ final class Typeids {
   private final ActorTypes actors;
   private final Map<String, List<Template>> declared;
   private final Map<String, Adapter> ofOtherTypes = new ConcurrentHashMap<>();
+  private final Replacements replacements = new Replacements(LoggerFactory.getLogger(Typeids.class), "");
 
   Typeids(PythonCalls objects, ObjectTable table, ActorTypes actors, List<Template> declared) {
     this.objects = objects;
@@ -122,14 +125,26 @@ final class Typeids {
         boolean several = templates.stream().anyMatch(one -> one.parameters().size() > 1);
         String name = actors.has(template.type()) && !objects.hasType(template.type()) && !fitting.isEmpty()
             ? template.actorName(fitting, several) : template.objectName(fitting, several);
-        return named(template.typeid(), (anew ? remove(name) : Future.succeededFuture()).compose(removed ->
-            objects.host("create", Value.of(template.type()), Value.of(name), template.options())));
+        Future<Value> made = (anew ? remove(name) : Future.succeededFuture()).compose(removed ->
+            objects.host("create", Value.of(template.type()), Value.of(name), template.options()));
+        boolean isEndExpected = anew || Replacements.expiresWith(template.options());
+        return named(template.typeid(), isEndExpected ? made : made.map(this::warnIfRecreated));
       }
     }
     String typeid = templates.get(0).typeid();
     throw Raised.typeError(typeid + "() does not take these arguments: the host declares "
         + templates.stream().map(Template::form).collect(Collectors.joining(" and ")) + ". "
         + advice(typeid, arguments, named));
+  }
+
+  /** A standard-library client cannot tell that its typeid has re-created an object, so the host's log says it. */
+  private Value warnIfRecreated(Value answer) {
+    RefValue next = Creation.reference(answer);
+    Referent former = table.find(next.name());
+    if (former != null && ((DictValue) answer).get("created").truth() && !next.equals(former.object())) {
+      replacements.replaced(next, replacements.now(), true);
+    }
+    return answer;
   }
 
   private Future<Value> remove(String name) {

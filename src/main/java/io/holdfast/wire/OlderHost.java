@@ -29,6 +29,11 @@ public final class OlderHost {
     return error.about() != null ? error.late() : CAME_LATE.matcher(error.getMessage()).find();
   }
 
+  /** Whether the object has ended because its time to live was over. */
+  public static boolean hasExpired(ObjectGone error) {
+    return error.getMessage().contains("' has expired");
+  }
+
   /** @param name of an object; for {@link NoSuchOperation}, of a type */
   public static boolean isAbout(HoldfastException error, String name) {
     if (error.about() != null) {
