@@ -25,6 +25,11 @@ export interface ConnectOptions {
    * if they may have run. If the client holds a lock, they wait for the lease at most. The default is 30,000.
    */
   patience?: number;
+  /**
+   * How long to try the first connection again while no host answers, in milliseconds. A wrong key or a TLS failure
+   * ends the wait. By default, each address is tried once.
+   */
+  waitForHost?: number;
   /** Adds the W3C trace context of the calling code to the headers, for each call. */
   trace?: (headers: Record<string, string>) => void;
 }

@@ -62,7 +62,7 @@ function keyOf(given) {
 
 /** Opens a session at the first of the hosts that answers. */
 async function openSession(addresses, options) {
-  const { user, tls, keyFile, lease = DEFAULT_LEASE_MS, patience = DEFAULT_PATIENCE_MS } = options;
+  const { user, tls, keyFile, lease = DEFAULT_LEASE_MS, patience = DEFAULT_PATIENCE_MS, waitForHost = 0 } = options;
   const places = String(addresses).split(',').map((each) => placeOf(each.trim()));
   const given = options.key === undefined && keyFile !== undefined ? await readFile(keyFile) : options.key;
   const givenKey = typeof given === 'string' || given instanceof Uint8Array ? Buffer.from(given) : Buffer.alloc(0);
@@ -73,7 +73,7 @@ async function openSession(addresses, options) {
   return new Session(places, {
     key, givenKey, user, tls, lease: milliseconds('lease', lease), patience: milliseconds('patience', patience),
     trace: options.trace,
-  }).open();
+  }).open(milliseconds('waitForHost', waitForHost));
 }
 
 /** Connects to a host, or to the first of several hosts of a cluster that answers. */

@@ -16,6 +16,18 @@ const MOST_UNSENT_BYTES = 16 << 20;
 const SILENT_HOST = ' before the host said anything; it may require TLS, or a client certificate: see the option tls';
 const NO_SESSION = ". In a cluster, a session needs the leader, or that of partition 0; see 'holdfast cluster status'";
 const NOBODY = { pong() {}, answered() {}, drained() {}, broken() {} };
+const tlsFailures = new WeakSet();
+
+/** A connection that only closes during the TLS handshake has ECONNRESET: a proxy does that while its host starts. */
+function isOfNetwork(error) {
+  if (error.code === 'EPROTO') return false; // a TLS failure that a write has met
+  return error.syscall !== undefined || error instanceof AggregateError || error.code === 'ECONNRESET';
+}
+
+/** Whether Link.open has failed for a reason that may pass when the host has started. */
+function mayPass(refused) {
+  return refused instanceof errors.Unavailable && !tlsFailures.has(refused);
+}
 
 /**
  * One connection to a host: the handshake, then frames both ways. It is never used again once it is broken; a Session
@@ -49,7 +61,9 @@ class Link {
     socket.on('data', (chunk) => this.#read(chunk));
     socket.on('error', (error) => {
       const what = this.#handshake.has('hello') ? `no connection to ${at}` : `the connection to ${at} broke`;
+      const isFirst = this.#reason === undefined;
       this.close(`${what}: ${error.message || error.code}`);
+      if (isFirst && socket.encrypted && !isOfNetwork(error)) tlsFailures.add(this.#reason);
     });
     socket.on('drain', () => owner.drained());
     socket.on('close', () => {
@@ -272,4 +286,4 @@ function errorOf({ error, message }, server) {
   return new type(type === errors.BadArguments || type === errors.NoSuchOperation ? explained(said, server) : said);
 }
 
-module.exports = { Link, SILENCE_MS, errorOf, frame };
+module.exports = { Link, SILENCE_MS, errorOf, frame, mayPass };

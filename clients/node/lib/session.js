@@ -3,7 +3,7 @@ const { backoffMs } = require('./backoff.js');
 const { CallNumbers } = require('./call-numbers.js');
 const { errors } = require('./errors.js');
 const { Lanes } = require('./lanes.js');
-const { Link, SILENCE_MS, errorOf, frame } = require('./link.js');
+const { Link, SILENCE_MS, errorOf, frame, mayPass } = require('./link.js');
 const { Listeners } = require('./listeners.js');
 const { Lookout, PING_EVERY_MS, SILENT_MS } = require('./lookout.js');
 const { Outbox } = require('./outgoing.js');
@@ -77,8 +77,15 @@ class Session {
     this.#options = options;
   }
 
-  /** Connects to the first host that answers. Rejects when each of them was tried once, or refuses the key. */
-  async open() {
+  /**
+   * Connects to the first host that answers. Rejects when one refuses the key, or when each of them was tried and the
+   * time is over.
+   *
+   * @param {number} waitMs how long to try again while no host answers
+   */
+  async open(waitMs = 0) {
+    const untilMs = performance.now() + waitMs;
+    let lasting; // a failure that waiting would not end
     for (let tried = 1; ; tried++) {
       try {
         this.#adopt(await this.#connect());
@@ -91,7 +98,17 @@ class Session {
           continue;
         }
         this.#nextPlace();
-        if (refused.code === 'Denied' || tried === this.#places.length) throw refused;
+        if (refused.code === 'Denied') throw refused;
+        if (!mayPass(refused)) lasting ??= refused;
+        if (tried % this.#places.length !== 0) continue;
+        if (waitMs === 0) throw refused;
+        if (lasting) throw lasting;
+        const leftMs = untilMs - performance.now();
+        if (leftMs <= 0) {
+          throw new errors.Unavailable(`no host answered within ${waitMs} ms. The last attempt failed: `
+            + `${refused.message}. Start the host, check the address, or raise 'waitForHost'`);
+        }
+        await this.#pause(Math.min(leftMs, this.#retryMs(tried / this.#places.length - 1)));
       }
     }
     const { lease } = this.#welcome;
@@ -400,14 +417,16 @@ class Session {
         this.#nextPlace();
         if (refused.code === 'Denied' && this.#welcome) this.#lose(); // another key: the session is out of reach
       }
-      if (tried % this.#places.length === 0) {
-        const lease = this.#welcome?.lease || Infinity; // while it can be resumed, there are several attempts
-        const longest = Math.min(LONGEST_RETRY_MS, Math.max(FIRST_RETRY_MS, lease / 8));
-        const about = backoffMs(FIRST_RETRY_MS, longest, pauses++);
-        await this.#pause(about * (0.5 + Math.random())); // so that not all clients of a host return at once
-      }
+      if (tried % this.#places.length === 0) await this.#pause(this.#retryMs(pauses++));
     }
     this.#finish();
+  }
+
+  /** The pause after each host was tried. It is random, so that not all clients of a host return at once. */
+  #retryMs(earlier) {
+    const lease = this.#welcome?.lease || Infinity; // while it can be resumed, there are several attempts
+    const longest = Math.min(LONGEST_RETRY_MS, Math.max(FIRST_RETRY_MS, lease / 8));
+    return backoffMs(FIRST_RETRY_MS, longest, earlier) * (0.5 + Math.random());
   }
 
   /** Goes on with a new connection. Returns false if its session is of no use. */

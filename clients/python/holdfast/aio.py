@@ -33,7 +33,7 @@ from .options import given as given_options, lifetime
 from .outages import tell
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
-from .times import Time, in_seconds
+from .times import Time, host_wait, in_seconds
 from .together import Together
 from .values import Reference, encoded
 
@@ -116,7 +116,9 @@ class Manager(Registry, States, _Objects):
     def __init__(self, address: Union[None, str, Address, Sequence[Union[str, Address]]] = None,
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
                  lease: Time = 10.0, patience: Time = 30.0,
-                 instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None) -> None:
+                 instances: Optional[bool] = None, name: str = "", idle: Optional[Time] = None,
+                 wait_for_host: Time = 0.0) -> None:
+        self._host_wait = host_wait(wait_for_host)
         self._actors = OwnActors()
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._shares: List[Any] = []
@@ -243,13 +245,13 @@ class Manager(Registry, States, _Objects):
     async def _open(self) -> None:
         line = self._line
         try:
-            await line.open()
+            await line.open(self._host_wait)
         except Denied:
             if self._given in (b"", line.settings.key):
                 raise
             line.loop = None  # a host of an earlier version may have the key with all that is around it
             line.at(line.settings.addresses, self._given)
-            await line.open()
+            await line.open(self._host_wait)
 
     async def _offered(self) -> Tuple[str, ...]:
         try:

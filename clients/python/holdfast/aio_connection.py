@@ -1,8 +1,8 @@
 """One connection for all tasks of an event loop."""
 import asyncio
 import contextlib
+import itertools
 import math
-import random
 import time
 import weakref
 from collections import deque
@@ -12,15 +12,14 @@ from .actor_names import proxy_type
 from .aio_listeners import AsyncListeners
 from .aio_proxies import classes
 from .aio_proxy import pinned
-from .backoff import backoff_pause
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread
 from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
-                       prefix_of, too_late, undo_of)
-from .sync import CONNECT_S, LASTS_S, LONGEST_PAUSE_S
+                       is_tls_failure, prefix_of, too_late, undo_of)
+from .sync import CONNECT_S, LASTS_S, retry_pause
 from .streams import QUIET_S, readable
 from .values import Opener, Reference
 
@@ -63,7 +62,7 @@ class _Stream(asyncio.Protocol):
 
     def connection_lost(self, error: Optional[Exception]) -> None:
         if self.answers is not None:
-            self.answers.put_nowait({})
+            self.answers.put_nowait(error if is_tls_failure(error) else {})
         self.connection.broken(self)
 
     def hold_weakly(self, connection: "Connection") -> None:
@@ -136,16 +135,24 @@ class Connection:
         """Says where the host is, if that was not known before."""
         self.settings = self.session.settings = self.settings._replace(addresses=addresses, key=key)
 
-    async def open(self) -> None:
-        """Connects for the first time. @raises HoldfastError: when no address answers, or the key is wrong"""
+    async def open(self, wait: float = 0) -> None:
+        """Connects for the first time. @param wait: how long to try again while no address answers
+
+        @raises HoldfastError: when no address answers, or the key is wrong"""
         if self.loop is not None:
             raise RuntimeError("this manager is connected already; call shutdown() first, or make another Manager")
-        self.loop, self.away_since = asyncio.get_running_loop(), time.monotonic()
-        for address in self.settings.addresses:
-            if self.stream is None:
-                await self._connect(address)
-        if self.stream is None:
-            raise Unavailable("no Holdfast host answers at %s: %s" % (self.settings, self.trouble))
+        self.loop = asyncio.get_running_loop()
+        since = time.monotonic()
+        for earlier in itertools.count():
+            self.away_since = time.monotonic()
+            for address in self.settings.addresses:
+                if self.stream is None:
+                    await self._connect(address)
+            if self.stream is not None:
+                break
+            await asyncio.sleep(min(self.session.time_left(since, wait, self.trouble), retry_pause(self.tick, earlier)))
+            if self.closed:
+                raise Unavailable("this manager was closed while it waited for its host; connect it again")
         self._tick()
 
     # ---------------------------------------------------------------- calls
@@ -513,8 +520,7 @@ class Connection:
     async def _reconnect(self) -> None:
         while self.stream is None and not self.closed:
             if self.attempts >= len(self.settings.addresses):
-                await asyncio.sleep(backoff_pause(0.02, min(LONGEST_PAUSE_S, self.tick), self.attempts)
-                                    * random.uniform(0.5, 1))
+                await asyncio.sleep(retry_pause(self.tick, self.attempts))
             self.attempts += 1
             self.turn += 1
             try:

@@ -23,7 +23,7 @@ from .proxies import Remote
 from .proxy import HOST, Asked, Life, Proxy, adapted, classes, connected, move_guests, named, proxy_of, proxy_types
 from .states import States
 from .sync import Connection
-from .times import Time, in_seconds
+from .times import Time, host_wait, in_seconds
 from .together import Together
 from .values import Reference, encoded
 
@@ -173,7 +173,7 @@ class Manager(Registry, States, _Objects):
     def __init__(self, address: Union[None, str, Address, Sequence[Union[str, Address]]] = None,
                  authkey: Union[None, bytes, str] = None, *, user: Optional[str] = None, tls: Any = None,
                  lease: Time = 10.0, patience: Time = 30.0, instances: Optional[bool] = None,
-                 name: str = "", idle: Optional[Time] = None) -> None:
+                 name: str = "", idle: Optional[Time] = None, wait_for_host: Time = 0.0) -> None:
         """
         @param address: "host:7870", or several, of which one is used at a time
         @param authkey: the host's key; by default the variable HOLDFAST_AUTHKEY, else the file data/authkey
@@ -187,7 +187,10 @@ class Manager(Registry, States, _Objects):
         @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs
             for longer, it loses its locks and the calls of its actors after the lease. Not for programs with long calls
             of native code, which may stop all threads
+        @param wait_for_host: for how many seconds to try the first connection again while no host answers. A wrong key
+            or a TLS failure ends the wait
         """
+        wait = host_wait(wait_for_host)
         self._actors = OwnActors()
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._shares: List["Share"] = []
@@ -203,13 +206,13 @@ class Manager(Registry, States, _Objects):
         self._line = connected(Connection, settings)
         try:
             try:
-                self._line.open()
+                self._line.open(wait)
             except Denied:
                 if given == settings.key:
                     raise
                 self._line.close()  # a host of an earlier version may have the key with all that is around it
                 self._line = connected(Connection, settings._replace(key=given))
-                self._line.open()
+                self._line.open(wait)
             self._line.manager, self._line.registry = weakref.ref(self), type(self)
             if self._host is not None:
                 self._line.itself = None  # the host ends with the last proxy

@@ -12,8 +12,8 @@ import time
 from collections import deque
 from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
-from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
-                     Unavailable, Unknown, add_attributes, error_of)
+from .errors import (BY_CODE, BadArguments, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout,
+                     TooLarge, Unavailable, Unknown, add_attributes, error_of)
 from .lanes import Lanes
 from .raised import as_raised
 from .replacements import ENDING, Replacements
@@ -238,6 +238,7 @@ class Session:
         self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
         self.awaits_welcome = False  # whether the host has greeted, and has not answered the proof
+        self.lasting_trouble = ""  # why an attempt has failed, if waiting for the host would not help
         self.server = ""  # what the host calls itself
         self.node = ""  # the id of the host in its cluster; empty if it has none, or is too old to say
         self.misses_leader = False  # whether its last pong said so
@@ -501,7 +502,23 @@ class Session:
     def trouble_of(self, error: Exception) -> str:
         """Why an attempt to connect has failed."""
         has_greeted, self.awaits_welcome = self.awaits_welcome, False
-        return (str(error) or type(error).__name__) + (NO_SESSION if has_greeted else "")
+        trouble = (str(error) or type(error).__name__) + (NO_SESSION if has_greeted else "")
+        if isinstance(error, BadArguments) or is_tls_failure(error):
+            self.lasting_trouble = trouble
+        return trouble
+
+    def time_left(self, since: float, wait: float, trouble: str) -> float:
+        """No address has answered the first connection. @return how much longer to try
+
+        @raises Unavailable: when the time is over, or waiting would not help"""
+        if wait == 0 or self.lasting_trouble:
+            raise Unavailable("no Holdfast host answers at %s: %s"
+                              % (self.settings, self.lasting_trouble if wait else trouble))
+        left = since + wait - time.monotonic()
+        if left <= 0:
+            raise Unavailable("no Holdfast host answered at %s within %g s. The last attempt failed: %s. Start the "
+                              "host, check the address, or raise wait_for_host" % (self.settings, wait, trouble))
+        return left
 
     @staticmethod
     def _checked(answer: Dict[str, Any]) -> Dict[str, Any]:
@@ -593,6 +610,13 @@ class Session:
             return Unavailable("%s did not run: it waited for %g s behind %d calls that %s did not answer"
                                % (call, self.settings.patience, len(self.pending), self.settings))
         return None
+
+
+def is_tls_failure(error: Optional[Exception]) -> bool:
+    """A connection that only closes during the handshake is not one: a proxy does that while its host starts."""
+    ssl = sys.modules.get("ssl")  # not every program needs it
+    return ssl is not None and isinstance(error, ssl.SSLError) and not isinstance(
+        error, (ssl.SSLEOFError, ssl.SSLZeroReturnError, ssl.SSLSyscallError))
 
 
 def too_late(call: Call) -> HoldfastError:

@@ -4,6 +4,7 @@ No thread of its own reads it: of the threads that wait for answers, one reads f
 something without waiting, a background thread takes part. That includes all the time at a host of a cluster, if the
 program knows others."""
 import contextlib
+import itertools
 import os
 import random
 import socket
@@ -39,6 +40,11 @@ CANCEL_S = 1.0  # how long an interrupted call waits to hear whether it has run
 
 
 Orphan = Tuple[int, str, str, str, int]  # the process, the prefix of a lock, what releases it, and how often
+
+
+def retry_pause(tick: float, earlier: int) -> float:
+    """Before the next attempt to reach a host. It is random, so that not all clients of a host return at once."""
+    return backoff_pause(0.02, min(LONGEST_PAUSE_S, tick), earlier) * random.uniform(0.5, 1)
 
 
 class Connection:
@@ -539,17 +545,23 @@ class Connection:
 
     # ---------------------------------------------------------------- connections
 
-    def open(self) -> None:
-        """Connects for the first time. @raises HoldfastError: when no address answers, or the key is wrong"""
+    def open(self, wait: float = 0) -> None:
+        """Connects for the first time. @param wait: how long to try again while no address answers
+
+        @raises HoldfastError: when no address answers, or the key is wrong"""
+        since = time.monotonic()
         with self.reading:
-            for _ in self.settings.addresses:
-                if self.stream is None:
-                    self.attempts = 0
-                    self._connect()
-                if self.refusal is not None:
-                    raise self.refusal
-            if self.stream is None:
-                raise Unavailable("no Holdfast host answers at %s: %s" % (self.settings, self.trouble))
+            for earlier in itertools.count():
+                self.away_since = time.monotonic()  # the wait is not part of a later outage
+                for _ in self.settings.addresses:
+                    if self.stream is None:
+                        self.attempts = 0
+                        self._connect()
+                    if self.refusal is not None:
+                        raise self.refusal
+                if self.stream is not None:
+                    return
+                time.sleep(min(self.session.time_left(since, wait, self.trouble), retry_pause(self.tick, earlier)))
 
     def _is_back(self) -> None:
         """The host answers, also after an outage."""
@@ -581,7 +593,7 @@ class Connection:
     def _connect(self, deadline: Optional[float] = None) -> None:
         """Tries one address, after a pause if others have failed. @param deadline: of the call that waits for it"""
         if self.attempts >= len(self.settings.addresses):
-            time.sleep(backoff_pause(0.02, min(LONGEST_PAUSE_S, self.tick), self.attempts - 1) * random.uniform(0.5, 1))
+            time.sleep(retry_pause(self.tick, self.attempts - 1))
         if self.closed and not self.leaving:
             return
         self.attempts += 1

@@ -85,6 +85,14 @@ def in_seconds(seconds: Optional[Time]) -> Optional[float]:
     return in_ms(seconds) / 1000 if isinstance(seconds, (timedelta, date)) else seconds
 
 
+def host_wait(given: Time) -> float:
+    """The option wait_for_host, in seconds."""
+    seconds = in_seconds(given)
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not seconds >= 0:
+        raise ValueError("wait_for_host is a number of seconds from 0, or math.inf to wait for ever, not %r" % (given,))
+    return seconds
+
+
 def from_ms(result: Any) -> Any:
     """A result that is a time, in seconds. It may be still to come: from a task, a pipeline or a batch."""
     if result is None or isinstance(result, int):

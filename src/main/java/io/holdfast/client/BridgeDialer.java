@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.PemFiles;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.net.NetClient;
@@ -9,6 +10,9 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +25,7 @@ final class BridgeDialer {
       .setConnectTimeout(5_000);
   private final NetClient client;
   private boolean shouldWarn; // the files were usable the last time
+  private boolean hasTlsFailed;
 
   /** Call this and all methods on the context. */
   BridgeDialer(Context context, BridgeAddress address) {
@@ -34,7 +39,24 @@ final class BridgeDialer {
 
   Future<NetSocket> connect(BridgeAddress to) {
     return (options.isSsl() ? renew() : Future.succeededFuture())
-        .transform(renewedOrNot -> client.connect(to.port(), to.host()));
+        .transform(renewedOrNot -> client.connect(to.port(), to.host())).onFailure(this::failed);
+  }
+
+  /** A socket could not be opened, or has broken. With TLS 1.3, a host refuses a certificate after the handshake. */
+  void failed(Throwable why) {
+    hasTlsFailed |= options.isSsl() && !isOfNetwork(why);
+  }
+
+  /** Whether a certificate or a TLS file was ever refused, or a host did not speak TLS. */
+  boolean hasTlsFailed() {
+    return hasTlsFailed;
+  }
+
+  /** Vert.x also reports a connection that closes during the handshake as an SSLHandshakeException. */
+  private static boolean isOfNetwork(Throwable why) {
+    return why instanceof SocketException || why instanceof UnknownHostException
+        || why instanceof ClosedChannelException || why instanceof SslHandshakeTimeoutException
+        || why.getCause() != null && isOfNetwork(why.getCause());
   }
 
   private Future<?> renew() {

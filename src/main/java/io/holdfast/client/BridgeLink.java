@@ -109,13 +109,13 @@ final class BridgeLink implements FrameDecoder.Sink {
     return dialer.connect(address)
         .recover(e -> Future.failedFuture(new Unavailable("no connection to " + address + ": " + e.getMessage()
             + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()))))
-        .compose(socket -> new BridgeLink(context, socket, address, path, nonces.get(), before).start());
+        .compose(socket -> new BridgeLink(context, socket, address, path, nonces.get(), before).start(dialer));
   }
 
-  private Future<BridgeLink> start() {
+  private Future<BridgeLink> start(BridgeDialer dialer) {
     socket.handler(this::received);
     socket.closeHandler(gone -> closed());
-    socket.exceptionHandler(broken -> { }); // the close follows
+    socket.exceptionHandler(dialer::failed); // the close follows
     CallFrames.auth(out, HELLO, DictValue.of("op", "hello"));
     flush();
     long deadline = context.setTimer(HANDSHAKE_MS, late -> abandon(

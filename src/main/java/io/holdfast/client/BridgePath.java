@@ -126,6 +126,7 @@ public final class BridgePath implements CallPath {
   private long lastHeardMs;
   private long lastPingMs;
   private HoldfastException trouble; // why there is no connection
+  private Throwable lastingFailure; // of the first connection: waiting for the host would not end it
   private int tried; // hosts, one after the other
   private boolean connecting;
   private long floor; // what the program had received when the session was lost or closed
@@ -152,6 +153,11 @@ public final class BridgePath implements CallPath {
    *     there, and with {@code Denied} when the key is wrong
    */
   public static Future<BridgePath> connect(Vertx vertx, BridgeAddress address) {
+    return connect(vertx, address, 0);
+  }
+
+  /** @param waitMs how long to try again while no host answers */
+  static Future<BridgePath> connect(Vertx vertx, BridgeAddress address, long waitMs) {
     VertxInternal internal = (VertxInternal) vertx;
     if (internal.closeFuture().isClosed()) {
       return Future.failedFuture(new Unavailable("this Vert.x instance is closed; use another"));
@@ -163,19 +169,19 @@ public final class BridgePath implements CallPath {
     CloseFuture owner = caller == null ? internal.closeFuture() : caller.closeFuture();
     ContextInternal own = internal.contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
         .withCloseFuture(new CloseFuture()).build();
-    own.runOnContext(start -> new BridgePath(own, owner, address, connected).begin());
+    own.runOnContext(start -> new BridgePath(own, owner, address, connected).begin(waitMs));
     return connected.future();
   }
 
-  private void begin() {
+  private void begin(long waitMs) {
     if (owner.add(closeHook)) {
-      openFirst();
+      openFirst(nowMs(), waitMs);
     } else {
       close();
     }
   }
 
-  private void openFirst() {
+  private void openFirst(long sinceMs, long waitMs) {
     open(Optional.empty()).onSuccess(opened -> {
       if (closed) {
         opened.abandon(new Unavailable("this client is closed"));
@@ -187,13 +193,40 @@ public final class BridgePath implements CallPath {
     }).onFailure(e -> {
       Optional<BridgeAddress.Key> otherKey = e instanceof Denied ? address.key().asGiven() : Optional.empty();
       otherKey.ifPresent(key -> address = address.withKey(key));
-      if (closing == null && (otherKey.isPresent() || !(e instanceof Denied) && nextOfRound())) {
-        openFirst();
-        return;
+      if (lastingFailure == null && waitMs > 0 && !(e instanceof Denied)
+          && (dialer.hasTlsFailed() || !(e instanceof Unavailable))) {
+        lastingFailure = e;
       }
-      connected.tryFail(e);
-      close();
+      if (closing == null && (otherKey.isPresent() || !(e instanceof Denied) && nextOfRound())) {
+        openFirst(sinceMs, waitMs);
+      } else if (closing != null || waitMs == 0 || e instanceof Denied) {
+        failFirst(e);
+      } else if (lastingFailure != null) {
+        failFirst(lastingFailure);
+      } else {
+        waitForHost(sinceMs, waitMs, e);
+      }
     });
+  }
+
+  /** Each address has failed once more. */
+  private void waitForHost(long sinceMs, long waitMs, Throwable last) {
+    long leftMs = waitMs - (nowMs() - sinceMs);
+    if (leftMs <= 0) {
+      failFirst(new Unavailable("no host answered within " + waitMs + " ms. The last attempt failed: "
+          + last.getMessage() + ". Start the host, check the address, or raise 'waitForHost'"));
+      return;
+    }
+    context.setTimer(Math.min(leftMs, retries.failed(Retries.NO_LEASE)), again -> {
+      if (closing == null) {
+        openFirst(sinceMs, waitMs);
+      }
+    });
+  }
+
+  private void failFirst(Throwable why) {
+    connected.tryFail(why);
+    close();
   }
 
   /** Turns to the next host. @return false when each of them was tried once */

@@ -185,7 +185,21 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   /** Connects to the host of another JVM as {@link #connect(Vertx, String, String)} does, with TLS or as a user. */
   public static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address) {
-    return CallFutures.map(BridgePath.connect(vertx, address), path -> over(vertx, path));
+    return connect(vertx, address, Duration.ZERO);
+  }
+
+  /**
+   * As {@link #connect(Vertx, BridgeAddress)}, but waits for a host that does not listen yet. A wrong key or a TLS
+   * failure ends the wait.
+   *
+   * @param waitForHost how long to try the addresses again; an attempt that has begun may take longer
+   */
+  public static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address, Duration waitForHost) {
+    if (waitForHost.isNegative()) {
+      return CallFutures.of(Future.failedFuture(new BadArguments("'waitForHost' is " + waitForHost
+          + "; pass a positive time, or Duration.ZERO to try each address once")));
+    }
+    return CallFutures.map(BridgePath.connect(vertx, address, millis(waitForHost)), path -> over(vertx, path));
   }
 
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */

@@ -17,6 +17,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,12 @@ class ClientCertificateTest extends BridgeHost {
     SharedObjects objects = SharedObjects.over(vertx(), await(BridgePath.connect(vertx(), address)));
     assertThat(await(objects.counter("certified").add(1))).isPositive();
     await(objects.close());
+  }
+
+  @Test
+  void aRefusedCertificateEndsTheWaitForAHost() {
+    assertThatThrownBy(() -> await(SharedObjects.connect(vertx(), showing(shared(), "stranger"), Duration.ofHours(1))))
+        .isInstanceOf(Unavailable.class);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.bridge;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,9 +11,11 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +60,26 @@ class TlsTest extends BridgeHost {
     BridgeAddress trusting = address().withTrust(certificates.certificate("another"));
     assertThatThrownBy(() -> await(BridgePath.connect(vertx(), trusting)))
         .isInstanceOf(Unavailable.class).hasMessageContaining("no connection to localhost:");
+  }
+
+  @Test
+  void aTlsFailureEndsTheWaitForAHost() {
+    for (String trusted : new String[] {certificates.certificate("another"), "nowhere.pem"}) {
+      assertThatThrownBy(() -> await(SharedObjects.connect(vertx(), address().withTrust(trusted), Duration.ofHours(1))))
+          .isInstanceOf(Unavailable.class).hasMessageStartingWith("no connection to localhost:");
+    }
+  }
+
+  @Test
+  void aConnectionThatIsClosedDuringTheHandshakeDoesNotEndTheWait() {
+    CuttingProxy late = await(new CuttingProxy(vertx(), bridge().port()).open());
+    late.refuse(true);
+    Future<SharedObjects> connecting = SharedObjects.connect(vertx(), BridgeAddress.of("localhost", late.port(),
+        RawClient.KEY).withTrust(certificates.certificate("host")), Duration.ofHours(1));
+    until("the client has tried again", () -> late.refused() >= 2 || connecting.isComplete());
+    late.refuse(false);
+    await(await(connecting).close());
+    await(late.close());
   }
 
   @Test
