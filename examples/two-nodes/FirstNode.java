@@ -11,6 +11,7 @@ public class FirstNode {
   public static void main(String[] args) throws Exception {
     var hazelcast = new HazelcastClusterManager(new FileSystemXmlConfig("cluster.xml"));
     Vertx vertx = Vertx.builder().withClusterManager(hazelcast).buildClustered().await();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await())); // an orderly stop at SIGTERM
 
     JsonObject config = new JsonObject("""
         {"cluster": {"address": "127.0.0.1:7881", "secretFile": "target/secret", "expect": 1}}""");
