@@ -25,6 +25,8 @@ import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
+import io.holdfast.host.objects.LostObjects;
+import io.holdfast.host.objects.Moves;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.QuotaExchange;
 import io.holdfast.host.objects.RecipeObjects;
@@ -144,6 +146,8 @@ public final class Host implements Shareable {
   private final Directory directory;
   private final LocalObjects objects;
   private final RecipeObjects recipeObjects;
+  private final Moves moves; // null without a cluster
+  private final LostObjects lostObjects;
   private final HostedActors actors;
   private final Runnable stopWatchingClasses;
   private final Ledgers ledgers;
@@ -245,6 +249,9 @@ public final class Host implements Shareable {
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
+    lostObjects = new LostObjects(inUse.losses(), clock, metrics::lostWith);
+    moves = directory instanceof ClusterDirectory cluster
+        ? new Moves(objects, types, ledgers, cluster, cluster.moveRoutes(), clock, ofVerticles::replaced) : null;
     idleChore = dropIdleRegularly();
     chores = List.of(clock.every(Ledgers.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
         clock.every(History.SAMPLE_EVERY_MS, overview::sample), () -> idleChore.stop());
@@ -281,6 +288,16 @@ public final class Host implements Shareable {
     @Override
     public RecipeObjects recipeObjects() {
       return recipeObjects;
+    }
+
+    @Override
+    public Moves moves() {
+      return moves;
+    }
+
+    @Override
+    public LostObjects lostObjects() {
+      return lostObjects;
     }
 
     @Override
@@ -342,6 +359,7 @@ public final class Host implements Shareable {
     actors.migrations().look();
     actors.pauses().poll();
     recipeObjects.poll();
+    Optional.ofNullable(moves).ifPresent(Moves::poll);
     standing.poll();
     certificates.poll();
     rates.measure(clock.nowMs());
@@ -363,7 +381,7 @@ public final class Host implements Shareable {
   /** A durable object of a cluster does not count: it may move to another host while a message is on its way. */
   private boolean listensHere(String name) {
     ObjectVerticle object = objects.running(name);
-    return object != null && !(object.lasts() && overview.cluster().isPresent());
+    return object != null && !((object.lasts() || object.standing() != null) && overview.cluster().isPresent());
   }
 
   VerticleObjects ofVerticles() {
@@ -977,9 +995,9 @@ public final class Host implements Shareable {
   }
 
   /**
-   * Stops the host: refuses new calls, ends all objects, closes the journal and leaves the cluster. Waiting calls fail
-   * with {@code Unavailable}; they had no effect. A call that was running fails with {@code Unknown}. The Vert.x
-   * instance stays open; closing it stops the host too.
+   * Stops the host: hands over what other hosts can take, refuses new calls, ends the other objects, closes the journal
+   * and leaves the cluster. Waiting calls of those objects fail with {@code Unavailable}; they had no effect. A call
+   * that was running fails with {@code Unknown}. The Vert.x instance stays open; closing it stops the host too.
    *
    * @return completes when everything has ended, also when the host was stopped before
    */
@@ -1004,8 +1022,15 @@ public final class Host implements Shareable {
   /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */
   @ApiStatus.Internal
   public Future<Void> handOverInTime() {
+    Optional.ofNullable(moves).ifPresent(Moves::refuseArrivals);
     return router.isClosed() ? Future.succeededFuture()
         : clock.atMost(LONGEST_HAND_OVER_MS, Future.join(recipeObjects.leave(), handOver()));
+  }
+
+  /** Prepares a {@link #stop}: objects that have not moved to other hosts by then are reported as lost. */
+  @ApiStatus.Internal
+  public void limitHandOver(Duration fromNow) {
+    Optional.ofNullable(moves).ifPresent(leaving -> leaving.leaveWithin(fromNow.toMillis()));
   }
 
   /** Leaves it to the caller to stop this host when Vert.x closes, so that its listeners can stop first. */
@@ -1023,6 +1048,7 @@ public final class Host implements Shareable {
         .run(ledgers::sweep) // the journal learns what clients have confirmed since the last one
         .await(this::handOverInTime)
         .await(address::drain)
+        .await(() -> moves == null ? Future.succeededFuture() : clock.ask(() -> moves.leave(actors.size())))
         .run(router::close)
         .await(address::close)
         .await(() -> actors.end(reason))

@@ -79,6 +79,12 @@ public final class Metrics {
     Gauge.builder(meter, value).description(description).register(registry);
   }
 
+  void lostWith(String node, long objects) {
+    Counter.builder("holdfast.objects.lost").tag("node", node)
+        .description("Objects that were in the memory of a node when it left the cluster").register(registry)
+        .increment(objects);
+  }
+
   /** @param load empty until the journal has started */
   void journal(Supplier<Optional<JournalLoad>> load) {
     FunctionTimer.builder("holdfast.journal.write", load, journal -> journal.get().map(JournalLoad::writes).orElse(0L),

@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +85,16 @@ final class VerticleObjects {
   /** The object of this name is dropped when the last of its verticles is undeployed. */
   synchronized void endWithVerticles(String name) {
     byName.get(name).endsWithThem = true;
+  }
+
+  /** An older object has taken the name. A {@link SharedVerticle} would stay deployed with nothing to serve. */
+  void replaced(String name) {
+    List<ContextInternal> verticles;
+    synchronized (this) {
+      Deployed object = byName.get(name);
+      verticles = object == null || !object.endsWithThem ? List.of() : List.copyOf(object.verticles);
+    }
+    verticles.stream().map(ContextInternal::deploymentID).distinct().forEach(vertx::undeploy);
   }
 
   /** A client may have dropped it. */

@@ -82,6 +82,12 @@ public interface Journal {
     return newNumber();
   }
 
+  /** An object has come from a host that has issued this token. With a log, all hosts share their tokens anyway. */
+  @ApiStatus.Internal
+  default void raiseTokensAbove(long token) {
+    // see above
+  }
+
   /** From now on {@link #newNumber} gives only greater numbers. The next record stores that. */
   @ApiStatus.Internal
   default void skipNumbers(long upTo) {

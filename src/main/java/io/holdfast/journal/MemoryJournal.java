@@ -62,6 +62,12 @@ public final class MemoryJournal implements Journal {
     return tokens.accumulateAndGet(least, (latest, bound) -> Math.max(latest + 1, bound));
   }
 
+  @ApiStatus.Internal
+  @Override
+  public void raiseTokensAbove(long token) {
+    tokens.accumulateAndGet(token, Math::max);
+  }
+
   @Override
   public boolean durable() {
     return false;

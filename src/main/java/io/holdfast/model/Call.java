@@ -49,6 +49,7 @@ public abstract class Call {
   private boolean keepsAnswer;
   private Runnable cancel; // guarded by this, as are the next two
   private boolean cancelled;
+  private volatile boolean hasLeft; // its caller
   private boolean isWithdrawn; // cancelled by its caller, and not only because its way is gone
   private volatile boolean toConfirm;
   private volatile boolean isReplay;
@@ -74,6 +75,7 @@ public abstract class Call {
     /**
      * Called in place of {@link #answered}, on any thread.
      *
+     * @param failure as it was given to {@link #fail}
      * @return whether it takes care of the call, so that the caller does not learn of the failure
      */
     boolean takes(Call call, HoldfastException failure);
@@ -275,11 +277,16 @@ public abstract class Call {
         || refusal instanceof NoSuchObject;
   }
 
-  private void answer(Value result, HoldfastException refusal) {
-    HoldfastException failure = doubtful && saysNothingOfEarlier(refusal)
+  /** What the caller gets if the call fails like that. */
+  public final HoldfastException asTold(HoldfastException refusal) {
+    return doubtful && saysNothingOfEarlier(refusal)
         ? new Unknown(this + " may have run: its answer was lost, and it could not be repeated: "
             + refusal.getMessage())
         : refusal;
+  }
+
+  private void answer(Value result, HoldfastException refusal) {
+    HoldfastException failure = asTold(refusal);
     endSpan(failure);
     Rescue helper = rescue;
     if (helper != null && failure != null && !answered) {
@@ -288,7 +295,7 @@ public abstract class Call {
       Call others = repeat;
       boolean hasRun = madeFacts;
       repeat = null;
-      if (helper.takes(this, failure)) {
+      if (helper.takes(this, refusal)) {
         while (others != null) { // they came another way, so each goes on by itself
           Call next = others.repeat;
           others.repeat = null;
@@ -362,7 +369,7 @@ public abstract class Call {
     }
   }
 
-  /** The other call repeats this one: it gets the same answer, and cancelling it cancels this one. */
+  /** The other call repeats this one: it gets the same answer, and withdrawing it cancels this one. */
   public final void joinedBy(Call other) {
     Call last = other;
     while (last.repeat != null) { // which have joined the other one while it was queued
@@ -370,7 +377,19 @@ public abstract class Call {
     }
     last.repeat = repeat;
     repeat = other;
-    other.onCancel(this::cancel);
+    other.onCancel(() -> {
+      if (other.isWithdrawn() || haveAllLeft()) { // else it may be a copy that the caller's repeat has overtaken
+        cancel();
+      }
+    });
+  }
+
+  private boolean haveAllLeft() {
+    Call each = this;
+    while (each != null && each.hasLeft) {
+      each = each.repeat;
+    }
+    return each == null;
   }
 
   /** Returns true after the call was answered. */
@@ -481,7 +500,8 @@ public abstract class Call {
 
   /** The caller is gone. Cancels the call, unless the caller has repeated it elsewhere and waits there. */
   public final void callerLeft() {
-    if (repeat == null) {
+    hasLeft = true;
+    if (haveAllLeft()) {
       cancel(false);
     }
   }
@@ -491,7 +511,7 @@ public abstract class Call {
     return isWithdrawn || cancelled && !(caller().repeatable() && sender instanceof Sender.Client);
   }
 
-  /** A repeat has come before the call has begun, so it is no longer cancelled unless it is withdrawn. */
+  /** A repeat has come before the call has ended, so it is no longer cancelled unless it is withdrawn. */
   public final synchronized void callerReturned() {
     cancelled = isWithdrawn;
   }

@@ -190,6 +190,7 @@ final class CallChecks {
     Waiter<?> original = session.parked(repeat.caller().callId());
     if (original != null) {
       original.call().joinedBy(repeat);
+      original.call().callerReturned();
     }
     return original != null;
   }

@@ -149,6 +149,13 @@ public final class Expiry {
     }
   }
 
+  /** As {@link KeptTimes#dateEach}. */
+  void date() {
+    if (isSet()) {
+      live.common.apply(new ExpiryDated(live.common.expiry().ttlMs(), isIdle(), beganWallMs()));
+    }
+  }
+
   private boolean needsDate() {
     ExpiryDated date = live.common.expiryDate();
     long ttlMs = live.common.expiry().ttlMs();

@@ -26,6 +26,9 @@ public interface KeptTimes {
   /** All times without a date began then. */
   void dateAll(long wallMs);
 
+  /** Without a journal, times have no dates. Gives each its own, because the object is about to change its host. */
+  void dateEach(long wallMs);
+
   /** Takes over a date of a snapshot. */
   void date(KeyDate date);
 

@@ -30,6 +30,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -630,6 +631,19 @@ public final class ObjectRuntime implements SessionLedger.Member {
   public Captured capture() {
     live.requireAlive();
     return state.capture();
+  }
+
+  ObjectMove move() {
+    return new ObjectMove(live, turns, expiry, this::capture);
+  }
+
+  /** Whether it can take in the contents of that object. */
+  public boolean mergesWith(String otherType) {
+    return object instanceof Mergeable && otherType.equals(live.type.name());
+  }
+
+  Iterator<Runnable> unionWith(ObjectRuntime younger) {
+    return ((Mergeable) object).unionWith(younger.object).iterator();
   }
 
   /** See {@link Pager#eraseRemoved}. Between two turns. */

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
@@ -41,7 +42,7 @@ import org.jetbrains.annotations.ApiStatus;
  * {@code holdfast.object.<name>} of its JVM that takes the JSON calls of {@link BusCall}.
  */
 @ApiStatus.Internal
-public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock {
+public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock, Call.Rescue {
   /** The address of the object of a name begins so. On other nodes their hosts route its messages. */
   public static final String ADDRESS_PREFIX = "holdfast.object.";
   /** The header of a published call that the host has run already. */
@@ -78,6 +79,10 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   private StallWatch<RunningCall> stalls; // on the context only
   private int turns; // on the context only
   private ObjectClient client; // guarded by this; null for nearly all objects
+  private volatile Moved moved; // null unless it lives on at another node
+
+  private record Moved(HoldfastException reason, Consumer<Call> onward) {
+  }
 
   /**
    * What all objects of a host have in common.
@@ -250,6 +255,9 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
     OperationContext.trace(code, call, runtime.type());
+    if (!lasts && !(call instanceof JoinCall)) {
+      call.rescuedBy(this);
+    }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));
       return;
@@ -285,6 +293,43 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
       runtime.end(reason);
       return Future.succeededFuture();
     });
+  }
+
+  /** See {@link ObjectMove#freeze}. Callable from any thread, as are the next three. */
+  public Future<Replica.Captured> freeze() {
+    return ask(() -> runtime.move().freeze());
+  }
+
+  public void thaw() {
+    run(() -> runtime.move().thaw());
+  }
+
+  /** Ends the object, because another node has it now. @param onward gets the calls that have not run */
+  public Future<Void> endMoved(Consumer<Call> onward) {
+    moved = new Moved(new Unavailable("the call did not run: '" + runtime.name() + "' has moved to another node; "
+        + "repeat the call"), onward);
+    return end(moved.reason);
+  }
+
+  /** Takes in the contents of an object that it {@linkplain ObjectRuntime#mergesWith merges with}. */
+  public Future<Void> absorb(ObjectVerticle younger) {
+    return ask(() -> ObjectMove.inTurns(runtime.unionWith(younger.runtime), runtime));
+  }
+
+  /** A waiting call may have made facts, as at a barrier. It finds its place at the new node by its request id. */
+  @Override
+  public boolean takes(Call call, HoldfastException failure) {
+    Moved away = moved;
+    if (away == null || failure != away.reason) {
+      return false;
+    } else if (call.madeFacts() && !call.caller().repeatable()) {
+      call.fail(new Unknown(call + " had begun when its object moved to another node; look at the object before you "
+          + "call again"));
+    } else {
+      call.forgetFacts();
+      away.onward.accept(call);
+    }
+    return true;
   }
 
   /** Ends the call that a plain object has run for a second or more, and gives its operation. On any thread. */

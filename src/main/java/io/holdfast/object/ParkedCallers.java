@@ -86,7 +86,11 @@ final class ParkedCallers {
     if (call.guard() != null) {
       guarded++;
     }
-    call.onCancel(() -> live.host.run(() -> turn.next(() -> cancel(waiter))));
+    call.onCancel(() -> live.host.run(() -> turn.next(() -> {
+      if (call.isCancelled()) { // unless a repeat has come meanwhile
+        cancel(waiter);
+      }
+    })));
     watchTime(waiter, wait);
   }
 
@@ -236,7 +240,9 @@ final class ParkedCallers {
     }
   }
 
+  /** In the order of their arrival, which they keep if they continue at another node. */
   void failAll(HoldfastException reason) {
+    inOrder().forEach(waiter -> leave(waiter, reason));
     for (Waiter<?> waiter : List.copyOf(waiters)) {
       leave(waiter, reason);
     }

@@ -246,6 +246,16 @@ public abstract class SharedObject<F> {
     }
   }
 
+  /**
+   * The object is about to move to another node, or stays after all. It should begin no work that cannot move.
+   *
+   * @return whether it has finished all such work; until then it is asked again
+   */
+  @ApiStatus.Internal
+  protected boolean windsDown(boolean isMoving) {
+    return true;
+  }
+
   /** The object was dropped or its host stops: give back resources outside Holdfast. */
   protected void closed() {
   }

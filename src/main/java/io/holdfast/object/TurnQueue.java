@@ -51,6 +51,7 @@ final class TurnQueue {
   private boolean turning;
   private boolean resumes;
   private boolean awaitsDisk;
+  private boolean isFrozen;
   private Call pending; // a class's Future is awaited: nothing else may run
 
   /**
@@ -66,12 +67,12 @@ final class TurnQueue {
 
   /** Whether a turn must wait for its own. */
   boolean isBusy() {
-    return turning || pending != null || resumes || awaitsDisk;
+    return turning || resumes || isHeld();
   }
 
-  /** Whether a turn has begun that goes on, or runs again, later. */
+  /** Whether a turn has begun that goes on, or runs again, later; or the object is frozen. */
   boolean isHeld() {
-    return pending != null || awaitsDisk;
+    return pending != null || awaitsDisk || isFrozen;
   }
 
   boolean isTurning() {
@@ -260,6 +261,29 @@ final class TurnQueue {
     watchQueued();
   }
 
+  /** Runs the task between two turns, ahead of all that are queued. */
+  void runNext(Runnable task) {
+    if (turning || pending != null) {
+      queued = queued == null ? new ArrayDeque<>() : queued;
+      queued.addFirst(task);
+    } else {
+      task.run();
+    }
+  }
+
+  /** Holds all turns back until {@link #thaw}. Call it between two turns. */
+  void freeze() {
+    isFrozen = true;
+    watchQueued();
+  }
+
+  void thaw() {
+    isFrozen = false;
+    if (!turning) {
+      drainLater();
+    }
+  }
+
   /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
   void repeatAfter(PageFault fault, Call call) {
     runFirstAfter(fault, new QueuedCall(call, 0));
@@ -344,6 +368,7 @@ final class TurnQueue {
   /** Nothing is awaited any more: what is queued is run, to be refused. */
   void end() {
     awaitsDisk = false;
+    isFrozen = false;
     if (queued != null && !turning) {
       turning = true;
       drain();

@@ -39,10 +39,25 @@ public final class Losses {
   private long linesSinceMs;
 
   /** Adds to what is known. @param loss its count is that of the new ones */
-  public synchronized void add(long nowMs, Loss loss) {
+  public void add(long nowMs, Loss loss) {
+    add(nowMs, loss, false);
+  }
+
+  /** As {@link #add}, for a loss that the log has already. */
+  public void addLogged(long nowMs, Loss loss) {
+    add(nowMs, loss, true);
+  }
+
+  /** It was not lost after all. */
+  public synchronized void remove(String object, String what) {
+    tallies.keySet().removeIf(subject -> subject.object.equals(object) && subject.what.equals(what));
+  }
+
+  private synchronized void add(long nowMs, Loss loss, boolean isLogged) {
     Subject subject = new Subject(loss.object(), loss.type(), loss.outcome(), loss.what());
     Tally tally = tallies.computeIfAbsent(subject, first -> new Tally());
     tally.count += loss.count();
+    tally.logged += isLogged ? loss.count() : 0;
     tally.atMs = nowMs;
     tally.latest = loss.latest().length() <= LONGEST_CAUSE ? loss.latest()
         : loss.latest().substring(0, LONGEST_CAUSE) + "…";

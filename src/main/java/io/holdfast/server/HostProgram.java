@@ -5,6 +5,7 @@ import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The program in which a {@link Server} runs. Only that program may change what belongs to the whole process. */
@@ -35,4 +36,9 @@ public interface HostProgram {
 
   /** Reports that the host is ready and has all classes of its cluster. May block. */
   void ready(JsonObject addresses);
+
+  /** From the request to stop until objects in memory have moved to other hosts. A grace that was given is added. */
+  default Duration longestHandOver() {
+    return Duration.ofSeconds(20);
+  }
 }

@@ -9,6 +9,7 @@ import io.holdfast.host.network.CoreThread;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.server.settings.ClusterSettings;
 import io.holdfast.server.settings.LogLevels;
+import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.system.OwnThreads;
@@ -226,7 +227,8 @@ public final class Server {
       terminal.say("generated the key for clients: " + setup.key.origin());
     }
     terminal.say(host.isDurable() ? "named objects are kept in " + setup.data.resolve("journal")
-        : "objects are in memory only and are lost when this host stops");
+        : "objects are in memory only and are lost when this host stops"
+            + (vertx.isClustered() ? ", unless it can hand them over to another" : ""));
     JsonObject ready = new JsonObject().put("node", host.nodeId()).mergeIn(listeners.addresses())
         .put("data", setup.data.toString())
         .put("version", Objects.toString(Server.class.getPackage().getImplementationVersion(), "development"));
@@ -271,6 +273,9 @@ public final class Server {
     if (!isStopping.getAndSet(true)) {
       if (!started.future().isComplete()) {
         begun.future().onSuccess(Host::stop); // it might wait for its cluster for ever
+      } else if (started.future().succeeded()) {
+        host.limitHandOver(program.longestHandOver()
+            .plusMillis(settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0));
       }
       here(started.future()).transform(settled -> closeAll())
           .onFailure(problem -> LogLevels.logger("Server").warn("the stop was not clean", problem))

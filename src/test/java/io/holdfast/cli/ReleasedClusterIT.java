@@ -178,7 +178,7 @@ class ReleasedClusterIT {
         registerAt(one, 1_001);
 
         assertThat(first.terminate().ended().err()).anyMatch(line -> line.contains("objects are in memory only"));
-        assertThat(call(other, "--create", "counter", "hits", "add", "1").out()).containsExactly("1");
+        assertThat(call(other, "--create", "counter", "hits", "add", "1").out()).containsExactly("3");
         assertThat(call(other, "others", "get").out()).containsExactly("7");
       }
     }

@@ -60,6 +60,19 @@ class CallTest {
   }
 
   @Test
+  void aLateCopyWhoseCallerHasLeftDoesNotCancelTheRepeatThatOvertookIt() {
+    CallData numbered = new CallData(CallTarget.of("guard"), "acquire", Arguments.none(),
+        new Caller("session", "client", 1, 1), Call.NO_DEADLINE, null, null);
+    Call repeat = new PromisedCall(numbered);
+    Call late = new PromisedCall(numbered);
+    repeat.joinedBy(late);
+    late.callerLeft();
+    assertThat(repeat.isCancelled()).isFalse();
+    late.cancel();
+    assertThat(repeat.isCancelled()).isTrue();
+  }
+
+  @Test
   void whoeverRepeatedACallElsewhereStillWantsIt() {
     Call first = new Logged("first");
     first.onCancel(() -> log.add("cancelled"));

@@ -292,7 +292,8 @@ final class SimulatedClient {
     private void stop() {
       if (!isClosed) {
         isClosed = true;
-        if (latest != null) {
+        // The bridge lets a call go on that can be repeated. Voters get the harder case, in which it is cancelled.
+        if (latest != null && !(cluster.network.isPlain && latest.caller().repeatable())) {
           latest.callerLeft();
         }
         if (attached != null) {

@@ -30,7 +30,7 @@ final class SimulatedCluster {
   static final int MACHINES = VOTERS + 3;
   /** Shorter than the longest faults. */
   static final int REPLACE_AFTER_MS = 12_000;
-  private static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants",
+  static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants",
       TestExtent.of(3, 10, 10));
   private static final int SHOWN_LINES = 150;
 
@@ -118,6 +118,16 @@ final class SimulatedCluster {
     return run(seed, new SimulatedCluster(seed, 1, expected), script);
   }
 
+  /** Three hosts on a plain clustered Vert.x, without a log. */
+  static List<String> inMemory(long seed, Consumer<SimulatedCluster> script) {
+    return run(seed, new SimulatedCluster(seed, 1, VOTERS), cluster -> {
+      cluster.network.isPlain = true;
+      cluster.disks.forEach(Map::clear);
+      IntStream.range(0, VOTERS).forEach(machine -> cluster.world.await("a start", cluster.start(machine).ready()));
+      script.accept(cluster);
+    });
+  }
+
   private static List<String> run(long seed, SimulatedCluster cluster, Consumer<SimulatedCluster> script) {
     cluster.world.afterEachEvent(cluster::checkLeaders);
     List<String> transcript = cluster.world.transcript();
@@ -158,7 +168,7 @@ final class SimulatedCluster {
 
   /** A host runs calls only in a term in which it was elected. So no term has two leaders. */
   private void checkLeaders() {
-    for (SimulatedHost host : hosts) {
+    for (SimulatedHost host : network.isPlain ? List.<SimulatedHost>of() : hosts) {
       for (Consensus log : logs) {
         if (host.role(log.partition) instanceof Role.Leader leader) {
           long term = leader.term().number();
@@ -200,7 +210,8 @@ final class SimulatedCluster {
 
   /** It may be paused, or have died a moment ago: a client cannot know. */
   SimulatedHost anyReadyHost() {
-    List<SimulatedHost> ready = hosts().stream().filter(host -> host.ready().succeeded() && !host.isDead()).toList();
+    List<SimulatedHost> ready = hosts().stream().filter(host -> host.ready().succeeded() && !host.isDead())
+        .filter(host -> !host.isStopping).toList();
     return ready.isEmpty() ? null : world.any(ready);
   }
 

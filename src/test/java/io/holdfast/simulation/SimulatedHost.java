@@ -6,6 +6,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.Quota;
 import io.holdfast.host.cluster.Role;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -48,6 +49,9 @@ final class SimulatedHost {
   /** Where the calls of its clients arrive. */
   final SimulatedThread entrance;
   final SimulatedLog log; // of partition 0; null if it has no data directory
+  long usedHeap;
+  /** Its listeners are closed. */
+  boolean isStopping;
   private final World world;
   private final List<SimulatedThread> threads = new ArrayList<>();
   private final Promise<Host> ready = Promise.promise();
@@ -82,8 +86,10 @@ final class SimulatedHost {
     classes.types.forEach(options::addType);
     if (log != null) {
       options.setJournal(log).setExpectedVoters(expected);
+    } else if (network.isPlain) {
+      options.setJournal(new MemoryJournal(world::wallMs));
     }
-    Platform platform = new Platform(core.scheduler(), new Random(world.random.nextLong()), () -> 0,
+    Platform platform = new Platform(core.scheduler(), new Random(world.random.nextLong()), () -> usedHeap,
         Optional.of(network.join(this)));
     entrance.execute(() -> vertx.deployVerticle(classes.actors.get())
         .compose(deployed -> Host.start(vertx, options, starting -> host = starting, platform)).onComplete(ready));

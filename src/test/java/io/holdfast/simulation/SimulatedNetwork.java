@@ -32,6 +32,8 @@ final class SimulatedNetwork {
   private final Map<String, Plug> plugs = new LinkedHashMap<>(); // the oldest first
   /** The machines in the {@code --join} of all hosts. */
   List<Integer> seeds = List.of();
+  /** The programs have made their Vert.x themselves. */
+  boolean isPlain;
   private boolean findsNobody;
   private int losesLongerThan = Integer.MAX_VALUE;
 
@@ -177,6 +179,11 @@ final class SimulatedNetwork {
       public List<Seed> seeds() {
         return seeds.stream().map(machine -> new Seed("machine-" + machine + ":7880", found.stream()
             .filter(node -> plugs.get(node).host.machine == machine).reduce("", (earlier, later) -> later))).toList();
+      }
+
+      @Override
+      public boolean areAllPlain() {
+        return isPlain;
       }
 
       @Override

@@ -21,6 +21,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.tracing.TracingOptions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -57,6 +58,12 @@ final class ServeProcess implements HostProgram {
     this.terminal = terminal;
     systemd = new Systemd(terminal, System::nanoTime);
     forcedExit = new ForcedExit(terminal, LONGEST_STOP_NANOS);
+  }
+
+  /** Of the 10 s, the rest is for naming the objects that have not moved, and for saying goodbye. */
+  @Override
+  public Duration longestHandOver() {
+    return Duration.ofSeconds(8);
   }
 
   /** Serves until SIGTERM or Ctrl-C, and gives the exit code. */

@@ -13,9 +13,10 @@ import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.MoveRoutes;
 import io.holdfast.host.objects.ObjectPlaces;
-import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.host.objects.PartitionEvents;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -53,6 +55,8 @@ public final class ClusterDirectory implements Directory {
   private static final Logger logger = LoggerFactory.getLogger(ClusterDirectory.class);
   private static final long LOOK_WHILE_STARTING_MS = 50;
   private static final long WARN_WHILE_STARTING_MS = 60_000;
+  private static final long LAST_ANSWERS_MS = 500;
+  private static final long ANSWERS_POLL_MS = 5;
 
   private final ReplicatedLog log; // of partition 0; null if this node cannot vote
   private final Membership members;
@@ -74,6 +78,7 @@ public final class ClusterDirectory implements Directory {
   private final Balancer balancer;
   private final ClusterControl control;
   private final ClusterBackups backups;
+  private final MemoryPlaces memory;
   private long obstructedLooks;
   private Future<Void> announcement = Future.succeededFuture();
   private Future<Void> nextAnnouncement; // null unless one waits for that
@@ -97,13 +102,15 @@ public final class ClusterDirectory implements Directory {
       @Override
       public void met(String other, Peer said, boolean isNew) {
         lookWhoBegins(); // first: a voter must not hear that this node leads
+        local.lostObjects().met(other, said.address());
         layouts.met(other, said);
         cores.all().forEach(core -> core.met(other, said, isNew));
+        memory.look();
       }
 
       @Override
-      public void left(String other) {
-        ClusterDirectory.this.left(other);
+      public void left(String other, Peer said) {
+        ClusterDirectory.this.left(other, said.address());
       }
     }, this::cores);
     layouts = new Layouts(link, peers, type -> local.actors().classes().model(type) != null, this::adopt);
@@ -119,6 +126,7 @@ public final class ClusterDirectory implements Directory {
     balancer = new Balancer(cores, division, node, options.getReplaceAfterMs());
     control = new ClusterControl(first, node, division, balancer);
     backups = new ClusterBackups(cores, node);
+    memory = new MemoryPlaces(first, node);
     link.answer(Needed.class, (from, said) -> local.needed().map(all -> all.stream()
         .filter(name -> Names.isAnonymous(name) && isAt(name, from)).toList()));
   }
@@ -249,7 +257,18 @@ public final class ClusterDirectory implements Directory {
 
   @Override
   public Future<Void> close() {
-    return new StopSteps().await(() -> clock.ask(this::resign)).await(members::close).await(link::close).done();
+    return new StopSteps().await(() -> clock.ask(() -> awaitAnswers(clock.nowMs() + LAST_ANSWERS_MS)))
+        .await(() -> clock.ask(this::resign)).await(members::close).await(link::close).done();
+  }
+
+  /** The calls that have followed this node's objects should get their answers. Those that wait there never do. */
+  private Future<Void> awaitAnswers(long untilMs) {
+    if (peers.phase() != Peer.HostPhase.LEAVING || clock.nowMs() >= untilMs
+        || cores.first().forwarder.isIdle() && !link.hasCalls()) {
+      return Future.succeededFuture();
+    }
+    return Future.future(paused -> clock.after(ANSWERS_POLL_MS, paused::complete))
+        .compose(paused -> awaitAnswers(untilMs));
   }
 
   private Future<Void> resign() {
@@ -290,6 +309,7 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
     division.look();
     balancer.look();
+    memory.look();
     peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
   }
 
@@ -299,20 +319,32 @@ public final class ClusterDirectory implements Directory {
       return;
     } else if (log == null) {
       oldest.look(local.partitions().first());
+      memory.reportLosses();
     } else {
       founding.look();
     }
   }
 
-  private void left(String node) {
+  private void left(String node, String address) {
+    Set<String> lost = new TreeSet<>();
+    Set<String> named = memory.namedBy(node);
     boolean mayHaveHadObjects = layout().isDivided(); // only the leader of each partition knows
     for (PartitionCore core : cores.all()) {
-      mayHaveHadObjects |= core.left(node);
+      Set<String> its = core.left(node, address, named);
+      mayHaveHadObjects |= !its.isEmpty();
+      if (!peers.hasElections() || core.leads() && !peers.hasStopped(node)) {
+        lost.addAll(its);
+      }
     }
     link.left(node);
     local.ledgers().left(node);
     if (mayHaveHadObjects) {
       cores.first().succession.remind();
+    }
+    if (!lost.isEmpty() && peers.hasElections()) {
+      local.lostObjects().left(node, address, lost);
+    } else if (!lost.isEmpty()) {
+      memory.lost(node, address, lost);
     }
     lookWhoBegins();
   }
@@ -390,13 +422,16 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
-  public boolean routeAgain(Call call) {
+  public boolean holdsBack(Call call) {
+    return cores.of(call.target().name()).forwarder.holdsBack(call);
+  }
+
+  private void routeAgain(Call call) {
     if (call instanceof NodeCall remote) {
       receive(remote);
     } else {
       local.router().call(call);
     }
-    return true;
   }
 
   // ---------------------------------------------------------------- names
@@ -410,6 +445,42 @@ public final class ClusterDirectory implements Directory {
   @Override
   public Optional<String> placeOf(String name) {
     return cores.of(name).places.find(name);
+  }
+
+  @Override
+  public boolean forgetPlace(String name, String node) {
+    PartitionCore core = cores.of(name);
+    if (!core.leads() || !peers.all().containsKey(node)) {
+      core.places.forget(name, node);
+    }
+    return !peers.hasElections() && !placeOf(name).equals(Optional.of(node));
+  }
+
+  @Override
+  public HoldfastException notFound(String name) {
+    return cores.of(name).places.notFound(name);
+  }
+
+  /** How objects in memory change their node. */
+  public MoveRoutes moveRoutes() {
+    return memory;
+  }
+
+  @Override
+  public boolean expectsObjects() {
+    return peers.phase() != Peer.HostPhase.LEAVING
+        && !peers.those(said -> said.phase() == Peer.HostPhase.LEAVING).isEmpty();
+  }
+
+  @Override
+  public boolean hasStopped(String node) {
+    return peers.hasStopped(node);
+  }
+
+  @Override
+  public boolean isRival(String node) {
+    String own = leadership.isElected() ? nodeId() : leadership.leader();
+    return !peers.hasElections() && own != null && !own.equals(node);
   }
 
   @Override

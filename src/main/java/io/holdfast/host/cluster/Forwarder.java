@@ -14,13 +14,17 @@ import io.holdfast.host.link.Question;
 import io.holdfast.host.link.RemoteNode;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.ObjectPlaces;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.model.Call;
+import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -28,9 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -59,17 +65,22 @@ final class Forwarder {
   private final Layouts layouts;
   private final Consumer<Call> here;
   private final Supplier<String> whyNoLeader;
-  private final BooleanSupplier isStopping;
+  private final Peers peers;
+  private final LocalParts local;
+  private final Detours<Trip> detours;
+  private final AtomicLong trips = new AtomicLong();
+  private final Map<String, Integer> waitingByObject = new ConcurrentHashMap<>();
   private final Set<Trip> waiting = new LinkedHashSet<>();
   /** While it is not 0, new calls for the leader queue up, so that they do not overtake those that wait. */
   private final AtomicInteger ahead = new AtomicInteger();
   private boolean isSendingOn; // the calls that have waited
+  private Trip rerouted; // whose call this node is routing anew
   private boolean willRetry;
   private int holds;
 
   /** @param here has this node route a call anew */
   Forwarder(Leadership leadership, NodeLink link, ObjectPlaces places, Scheduler clock, Layouts layouts,
-      Consumer<Call> here, Supplier<String> whyNoLeader, BooleanSupplier isStopping) {
+      Consumer<Call> here, Supplier<String> whyNoLeader, Peers peers, LocalParts local) {
     this.layouts = layouts;
     this.leadership = leadership;
     this.link = link;
@@ -77,7 +88,15 @@ final class Forwarder {
     this.clock = clock;
     this.here = here;
     this.whyNoLeader = whyNoLeader;
-    this.isStopping = isStopping;
+    this.peers = peers;
+    this.local = local;
+    detours = new Detours<>(clock, this::hasCallsElsewhere, held -> inOrderOfTheirCallers(held.stream()
+        .sorted(Comparator.comparingLong(trip -> trip.number)).toList()).forEach(Trip::follow));
+  }
+
+  private boolean hasCallsElsewhere(String name) {
+    String place = local.objects().has(name) ? null : places.find(name).orElseGet(leadership::leader);
+    return waitingByObject.containsKey(name) || link.hasCallsElsewhere(name, place);
   }
 
   // ---------------------------------------------------------------- sending
@@ -88,7 +107,47 @@ final class Forwarder {
 
   /** Sends the call to the node that has its object in memory. */
   void toNode(String node, Call call) {
+    String name = call.target().name();
+    if (waitingByObject.containsKey(name) && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
+      new Trip(call).await(true); // behind those that were made while its place was unknown
+      return;
+    }
     new Trip(call).send(node, false);
+    if (!Names.isAnonymous(name) && !node.equals(places.find(name).orElse(null))) { // it has moved in this instant
+      detours.openIfNeeded(name);
+    }
+  }
+
+  /** See {@link Directory#holdsBack}. */
+  boolean holdsBack(Call call) {
+    return detours.holds(call.target().name(), () -> new Trip(call));
+  }
+
+  /** The object has come to the node that {@link ObjectPlaces} names, or is about to come to this one. */
+  void moved(String name, Future<?> running) {
+    if (running.isComplete()) {
+      detours.openIfNeeded(name);
+    } else {
+      detours.open(name, running);
+    }
+  }
+
+  /** See {@link MoveRoutes#departed}. The calls that the object returns were made before any that enter from now on. */
+  Future<?> departed(String name, String to, Function<Consumer<Call>, Future<?>> end) {
+    Promise<Void> returned = Promise.promise();
+    detours.open(name, returned.future());
+    places.moved(name, leadership.nodeId(), to);
+    return end.apply(call -> {
+      if (call instanceof NodeCall remote) {
+        remote.notHere(to);
+        return;
+      }
+      Trip trip = new Trip(call);
+      trip.number += Long.MIN_VALUE;
+      if (!detours.holds(name, () -> trip)) {
+        trip.follow();
+      }
+    }).onComplete(over -> returned.complete());
   }
 
   /** Routes the call again in a moment: this node leads, or is about to, and does not know all objects yet. */
@@ -135,8 +194,11 @@ final class Forwarder {
     if (term == null || mustQueue() && !(call instanceof NodeCall)) {
       return false;
     }
-    call.rescuedBy((failed, failure) -> (endedWith(term, failure) || failed instanceof NodeCall && endedByStop(failure))
-        && rescue(failed, failure));
+    call.rescuedBy((failed, refusal) -> {
+      HoldfastException failure = failed.asTold(refusal);
+      return (endedWith(term, failure) || failed instanceof NodeCall && endedByStop(failure))
+          && rescue(failed, failure);
+    });
     return true;
   }
 
@@ -177,7 +239,7 @@ final class Forwarder {
 
   /** A host may stop in its term: its hand-over has failed, or it was elected again. Other hosts' calls outlive it. */
   private boolean endedByStop(Throwable failure) {
-    return (failure instanceof Unavailable || failure instanceof Unknown) && isStopping.getAsBoolean();
+    return (failure instanceof Unavailable || failure instanceof Unknown) && local.router().isClosed();
   }
 
   private boolean rescue(Call call, HoldfastException failure) {
@@ -191,7 +253,14 @@ final class Forwarder {
 
   /** This node was elected: what the last leader still answers does not count, and is asked again. */
   void recall() {
-    link.leaderIs(leadership.partition(), leadership.nodeId(), false);
+    recall(leadership.nodeId(), false);
+  }
+
+  /** Without a log, a former leader keeps its objects, and returns by itself what only a leader can answer. */
+  private void recall(String leader, boolean all) {
+    if (peers.hasElections()) {
+      link.leaderIs(leadership.partition(), leader, all);
+    }
   }
 
   /** Changes the role. If that node leads then, all calls go there that wait or that others have not answered. */
@@ -199,10 +268,10 @@ final class Forwarder {
     ahead.incrementAndGet();
     changeRole.run();
     if (node.equals(leadership.leader())) {
-      link.leaderIs(leadership.partition(), node, false);
+      recall(node, false);
       clock.after(FAREWELL_MS, () -> {
         if (node.equals(leadership.leader())) {
-          link.leaderIs(leadership.partition(), node, true);
+          recall(node, true);
         }
       });
       retry();
@@ -229,13 +298,18 @@ final class Forwarder {
     });
   }
 
+  /** Whether no call waits here. */
+  boolean isIdle() {
+    return waiting.isEmpty() && detours.isEmpty();
+  }
+
   /** Sends the calls on that wait, or ends those that cannot wait any longer. */
   void retry() {
     waiting.stream().filter(Trip::isOver).toList().forEach(trip -> trip.leave(trip::giveUp));
     if (leadership.leader() != null && holds == 0) {
       isSendingOn = true;
       try {
-        inOrderOfTheirCallers().forEach(trip -> trip.leave(trip::begin));
+        inOrderOfTheirCallers(waiting).forEach(trip -> trip.leave(trip::begin));
       } finally {
         isSendingOn = false;
       }
@@ -243,7 +317,7 @@ final class Forwarder {
   }
 
   /** Calls come back in any order. Those of one session take each other's places, so that their numbers ascend. */
-  private List<Trip> inOrderOfTheirCallers() {
+  private static List<Trip> inOrderOfTheirCallers(Collection<Trip> waiting) {
     Map<String, Queue<Trip>> numbered = new HashMap<>();
     waiting.stream().filter(trip -> trip.call.caller().repeatable())
         .sorted(Comparator.comparingLong(trip -> trip.call.caller().callId()))
@@ -274,6 +348,7 @@ final class Forwarder {
     private final Call call;
     private final String name; // decides its partition; null if that is this one
     private final boolean mayRunTwice;
+    private long number; // ascends in the order in which the calls have entered
     private boolean mayHaveRun;
     private boolean hasFailed;
     private long untilMs = clock.nowMs() + LONGEST_WAIT_MS;
@@ -290,15 +365,21 @@ final class Forwarder {
       this.name = name;
       this.call = call;
       this.mayRunTwice = mayRunTwice;
+      Trip before = rerouted;
+      number = before != null && before.call == call ? before.number : trips.incrementAndGet();
       mayHaveRun = call.isDoubtful();
     }
 
     void begin() {
       String leader = leadership.leader();
-      if (name != null && !layouts.isSettled(name)) {
+      if (detours.holds(call.target().name(), () -> this)) {
+        return;
+      } else if (name != null && !layouts.isSettled(name)) {
         await(false);
       } else if (name != null && layouts.current().partitionOf(name) != leadership.partition()) {
-        here.accept(call);
+        routeAnew();
+      } else if (isInMemoryHere()) {
+        routeAnew();
       } else if (leader == null || mustQueue()) {
         await(true);
       } else if (!leader.equals(leadership.nodeId()) && !(call instanceof NodeCall)) {
@@ -307,8 +388,25 @@ final class Forwarder {
         call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await(true));
         link.answerHere(call);
       } else {
-        here.accept(call);
+        routeAnew();
       }
+    }
+
+    private void routeAnew() {
+      rerouted = this;
+      here.accept(call);
+      rerouted = null;
+    }
+
+    /** It may have come here since this call began its way. */
+    private boolean isInMemoryHere() {
+      LocalObject entry = local.objects().entry(call.target().name());
+      return entry != null && !entry.lasts;
+    }
+
+    /** Goes where the object is now. */
+    void follow() {
+      places.find(name).filter(at -> !isInMemoryHere()).ifPresentOrElse(at -> send(at, false), this::begin);
     }
 
     void send(String to, boolean toLeader) {
@@ -330,13 +428,22 @@ final class Forwarder {
 
     @Override
     public void notHere(String at) {
-      if (at == null || at.equals(leadership.nodeId())) {
+      String object = call.target().name();
+      boolean isHere = leadership.nodeId().equals(at);
+      if (at == null || isHere && !isInMemoryHere() || peers.hasStopped(at)) {
         lost(false, "");
         return;
-      } else if (leadership.serving() == null) { // the leader knows better
-        places.remember(call.target().name(), at);
+      } else if (leadership.serving() == null && !isHere) { // the leader knows better
+        places.remember(object, at);
       }
-      send(at, false);
+      detours.openIfNeeded(object);
+      if (detours.holds(object, () -> this)) {
+        return;
+      } else if (isHere) {
+        routeAnew();
+      } else {
+        send(at, false);
+      }
     }
 
     @Override
@@ -344,7 +451,8 @@ final class Forwarder {
       if (!isForLeader && leadership.serving() == null) {
         places.forget(call.target().name(), node);
       }
-      if (thisTime && !isForLeader) { // nobody else has the object, so nobody knows the answer
+      // Nobody else has the object and knows the answer, unless its node has handed it over.
+      if (thisTime && !isForLeader && (peers.hasElections() || !peers.hasStopped(node))) {
         call.fail(new Unknown(why));
       } else {
         again(thisTime, why);
@@ -367,12 +475,16 @@ final class Forwarder {
       // A host that has stopped returns each call at once. That is no new wait, or the call would travel for ever.
       untilMs = clock.nowMs() - sentMs < FAREWELL_MS ? untilMs : clock.nowMs() + LONGEST_WAIT_MS;
       await(isForLeader);
+      if (!isForLeader && !peers.hasElections()) {
+        detours.openIfNeeded(call.target().name());
+      }
     }
 
     /** Returns true, for a {@link Call.Rescue}. @param holdsUpOthers whether new calls queue up behind it */
     boolean await(boolean holdsUpOthers) {
       weight = holdsUpOthers ? 1 : 0;
       ahead.addAndGet(weight);
+      waitingByObject.merge(call.target().name(), 1, Integer::sum);
       if (clock.isCurrent()) {
         join();
       } else {
@@ -404,6 +516,7 @@ final class Forwarder {
           next.run();
         } finally { // else one defect would have all later calls queue up
           ahead.addAndGet(-before);
+          waitingByObject.compute(call.target().name(), (object, calls) -> calls == 1 ? null : calls - 1);
         }
       }
     }

@@ -2,6 +2,8 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.LostObjects;
+import io.holdfast.host.objects.Moves;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.Routes;
@@ -23,6 +25,10 @@ public interface LocalParts {
   HostedActors actors();
 
   RecipeObjects recipeObjects();
+
+  Moves moves();
+
+  LostObjects lostObjects();
 
   Connections sessions();
 

@@ -1,11 +1,11 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.cluster.Peer.HostPhase;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +14,10 @@ import org.slf4j.LoggerFactory;
  * on a clustered Vert.x of their own. An object lives in the memory of the host that has made it.
  *
  * <p>The oldest host decides about names and keeps the sessions. It has nothing that the others could not tell its
- * successor, so it needs no quorum. Halves that cannot see each other both go on. Runs on the core's thread.
+ * successor, so it needs no quorum. Halves that cannot see each other both go on.
+ *
+ * <p>Each half ends the sessions of the other. When they meet again, the leader of the larger half stays, or else the
+ * one that was not paused. So the clients that have noticed the least keep their sessions. Runs on the core's thread.
  */
 final class OldestLeads {
   private static final Logger log = LoggerFactory.getLogger(OldestLeads.class);
@@ -24,6 +27,7 @@ final class OldestLeads {
   private final Membership members;
   private final Peers peers;
   private Term term; // null unless this host leads
+  private boolean hasResigned;
   private boolean mayMissClaim; // it only called at first, so its leader's last greeting may be older than the term
 
   OldestLeads(String nodeId, HostOptions options, Membership members, Peers peers) {
@@ -46,12 +50,12 @@ final class OldestLeads {
 
   /** Tells the replica what a log would. */
   void look(Replica replica) {
-    boolean shouldLead = applies() && isOldest();
+    boolean shouldLead = !hasResigned && applies() && isOldest();
     if (shouldLead && term == null && peers.haveMet()) {
       term = new Term(0, List.of());
       replica.own();
     } else if (!shouldLead && term != null) { // two halves have met, or a host with a log has come
-      if (!options.isCallsOnly()) {
+      if (!options.isCallsOnly() && !hasResigned) {
         log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are "
             + "lost");
       }
@@ -62,13 +66,27 @@ final class OldestLeads {
     }
   }
 
+  /** This host stops, and never leads again. */
+  void resign(Replica replica) {
+    hasResigned = true;
+    look(replica);
+  }
+
+  /** The other hosts that could lead, the oldest first. */
+  List<String> candidates() {
+    List<String> hosts = peers.those(said -> said.objects() && said.phase() != HostPhase.LEAVING);
+    return members.nodes().stream().filter(hosts::contains)
+        .filter(node -> members.isWithoutLog(node) || !members.isWithoutLog(nodeId)).toList();
+  }
+
   private boolean isOldest() {
     List<String> claimants = peers.claimants();
-    List<String> hosts = peers.those(Peer::objects);
-    Stream<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
-        .filter((options.isCallsOnly() ? peers.others() : hosts)::contains);
+    List<String> hosts = peers.those(said -> said.objects() && said.phase() != HostPhase.LEAVING);
+    List<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
+        .filter((options.isCallsOnly() ? peers.others() : hosts)::contains).toList();
     if (members.isWithoutLog(nodeId)) {
-      return older.noneMatch(members::isWithoutLog);
+      return mayLead(claimants.stream().filter(members::isWithoutLog).toList(),
+          older.stream().filter(members::isWithoutLog).toList());
     }
     if (!options.isCallsOnly()) {
       mayMissClaim &= term == null && claimants.isEmpty() && !peers.self().owner().isEmpty();
@@ -76,7 +94,26 @@ final class OldestLeads {
     if (options.isCallsOnly() ? !hosts.isEmpty() : mayMissClaim) { // a caller makes way, because hosts have the classes
       return false;
     }
-    // An old member may start its host late. The leader stays then, because it has the actors.
-    return term != null ? older.noneMatch(claimants::contains) : claimants.isEmpty() && older.findAny().isEmpty();
+    return mayLead(claimants, older);
+  }
+
+  /** An old member may start its host late. The leader stays then, because it has the actors. */
+  private boolean mayLead(List<String> claimants, List<String> older) {
+    return term == null ? claimants.isEmpty() && older.isEmpty()
+        : claimants.stream().noneMatch(rival -> prevails(rival, older.contains(rival)));
+  }
+
+  /** A leader knows all its own followers, and perhaps not yet all of the other's. So the two never both give way. */
+  private boolean prevails(String rival, boolean isOlder) {
+    HostPhase its = peers.all().get(rival).phase();
+    int lead = followersOf(rival) - followersOf(nodeId);
+    if (!peers.those(said -> said.phase() == HostPhase.UNKNOWN).isEmpty()) { // version 0.7 knows only this rule
+      return isOlder;
+    }
+    return lead != 0 ? lead > 0 : its != peers.phase() ? peers.phase() == HostPhase.RESUMED : isOlder;
+  }
+
+  private int followersOf(String leader) {
+    return (int) peers.those(said -> said.owner().equals(leader)).stream().filter(node -> !node.equals(leader)).count();
   }
 }

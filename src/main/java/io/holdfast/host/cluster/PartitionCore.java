@@ -15,7 +15,9 @@ import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,8 +67,8 @@ final class PartitionCore implements PartitionEvents {
     copy = new OwnCopy(index, node.first, local, node.layouts, node.clock);
     places = new ObjectPlaces(leadership.nodeId(), node.peers::mayBeThere);
     forwarder = new Forwarder(leadership, node.link, places, node.clock, node.layouts, node.routeAgain,
-        this::whyNoLeader, () -> local.router().isClosed());
-    names = new ClusterNames(leadership, forwarder, node.link, places, local, node.layouts);
+        this::whyNoLeader, node.peers, local);
+    names = new ClusterNames(leadership, forwarder, node.link, places, local, node.layouts, node.peers);
     voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
     succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock,
         this::betterLeader, this::introduceSessions);
@@ -151,12 +153,14 @@ final class PartitionCore implements PartitionEvents {
         && voters.others().values().stream().anyMatch(said -> said.share().isFull());
   }
 
-  /** Returns whether objects were lost with it. */
-  boolean left(String other) {
+  /** Returns the names of the objects that were lost with it. @param more further names that it had */
+  Set<String> left(String other, String address, Collection<String> more) {
     if (other.equals(leadership.leader())) {
       leadership.follow(null);
     }
-    return places.left(other);
+    Set<String> lost = places.left(other, address, more);
+    names.removeSurvivors(lost);
+    return lost;
   }
 
   Future<Void> handOver() {
@@ -198,7 +202,7 @@ final class PartitionCore implements PartitionEvents {
   /** Runs a call of another node, or returns it there. */
   void receive(NodeCall call) {
     if (local.router().isClosed()) { // this host is stopping, so the call is for the next leader
-      call.notHere(null);
+      call.notHere(node.peers.hasElections() ? null : places.find(call.target().name()).orElse(null));
     } else if (!local.router().callHere(call)) {
       String name = call.target().name();
       String at = places.find(name).orElse(null);

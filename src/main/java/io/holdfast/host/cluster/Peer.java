@@ -10,6 +10,7 @@ import io.holdfast.value.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,12 +33,29 @@ import org.jetbrains.annotations.ApiStatus;
  * @param share its part in the other partitions; all else is about partition 0
  * @param checksUsers whether its listeners have a file of users; empty if it does not say
  * @param offers the standing objects that it could run, by name
+ * @param phase what matters to a cluster without a log
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
     boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
-    Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers) {
+    Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers, HostPhase phase) {
+  /** Where a node is in its life. */
+  public enum HostPhase {
+    /** It has version 0.7 or earlier, and neither hands objects over nor takes any. */
+    UNKNOWN,
+    SERVING,
+    /** It was paused a moment ago, so the others may have gone on without it. */
+    RESUMED,
+    /** It is handing its objects over, and never leads again. */
+    LEAVING;
+
+    static HostPhase of(Value said) {
+      return said == null ? UNKNOWN
+          : Stream.of(values()).filter(each -> Value.of(each.name()).equals(said)).findAny().orElse(SERVING);
+    }
+  }
+
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -56,7 +74,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
         Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share,
         Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth),
-        offersIn(said.get("offers")));
+        offersIn(said.get("offers")), HostPhase.of(said.get("phase")));
   }
 
   private static Map<String, RecipeOffer> offersIn(Value said) {
@@ -94,6 +112,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
         "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
         "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
-        "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers));
+        "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers),
+        "phase", phase.name());
   }
 }

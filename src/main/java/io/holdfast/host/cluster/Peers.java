@@ -11,6 +11,7 @@ import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.value.DictValue;
+import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,13 +51,19 @@ final class Peers {
   private static final int LOOKS_FOR_STRANGERS = 10;
   /** A host does not wait longer for its vote, or for a slow member's answer, before it is ready. */
   static final int MOST_LOOKS = 60;
+  /** A longer time between two looks is a pause of this node, which the others may have taken for its end. */
+  private static final long PAUSE_MS = 5_000;
+  /** Halves of a cluster have met again within this time after a pause. */
+  private static final long RESUMED_MS = 120_000;
+  private static final int MOST_STOPPED = 1_000;
 
   /** Learns of nodes. */
   interface Listener {
     /** The node has said hello. @param isNew whether it has just come, or come back */
     void met(String node, Peer said, boolean isNew);
 
-    void left(String node);
+    /** @param said what it has said last */
+    void left(String node, Peer said);
   }
 
   /** What this node says of all its partitions. */
@@ -89,9 +96,13 @@ final class Peers {
   private final Map<String, Integer> foundAt = new HashMap<>(); // in looks
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
+  private final Map<String, Boolean> stopped = Collections.synchronizedMap(new LruMap<>(MOST_STOPPED));
   private final Listener listener;
   private final Supplier<Own> own;
   private volatile int looks;
+  private volatile long lookedMs = Long.MAX_VALUE;
+  private volatile long resumedUntilMs = Long.MIN_VALUE;
+  private volatile boolean isLeaving;
   private List<?> told = List.of(); // what the others know of this host
   private volatile String refusal; // why this host may not take part; null if it may
 
@@ -100,8 +111,9 @@ final class Peers {
   private record Hello(DictValue peer) implements Message<DictValue> {
   }
 
+  /** @param lastCall see {@link NodeLink#lastCallOf}; null from 0.7 */
   @Message.Topic("node.goodbye")
-  private record Goodbye() implements Message<Void> {
+  private record Goodbye(Long lastCall) implements Message<Void> {
   }
 
   Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
@@ -116,6 +128,10 @@ final class Peers {
     this.clock = clock;
     nodeId = leadership.nodeId();
     link.answer(Goodbye.class, (from, said) -> {
+      stopped.put(from, true);
+      if (said.lastCall != null && said.lastCall > 0) {
+        link.runsNoCallAfter(from, said.lastCall);
+      }
       clock.run(() -> left(from)); // after this answer
       return Future.succeededFuture();
     });
@@ -130,7 +146,33 @@ final class Peers {
 
   /** Tells the others that this node has stopped, because it is found for as long as its Vert.x lives. */
   Future<Void> sayGoodbye() {
-    return announce(others(), 0, new Goodbye());
+    return Future.join(others().stream().map(node -> announce(List.of(node), 0, new Goodbye(link.lastCallOf(node))))
+        .toList()).mapEmpty();
+  }
+
+  /** Whether the node has said goodbye. It had answered each call that it had begun by then. */
+  boolean hasStopped(String node) {
+    return stopped.containsKey(node) && !nodes.containsKey(node);
+  }
+
+  /** Tells the others that this node is {@link Peer.HostPhase#LEAVING}. */
+  Future<Void> sayLeaving() {
+    isLeaving = true;
+    return greetAll();
+  }
+
+  Peer.HostPhase phase() {
+    return isLeaving ? Peer.HostPhase.LEAVING
+        : hasJustPaused() || clock.nowMs() < resumedUntilMs ? Peer.HostPhase.RESUMED : Peer.HostPhase.SERVING;
+  }
+
+  private boolean hasJustPaused() {
+    return clock.nowMs() - PAUSE_MS > lookedMs;
+  }
+
+  /** Whether the cluster has a log, as far as this node knows. */
+  boolean hasElections() {
+    return log != null || haveMetVoter();
   }
 
   /** Completes when these nodes have heard it, but does not wait long for that. */
@@ -143,6 +185,8 @@ final class Peers {
 
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
+    resumedUntilMs = hasJustPaused() ? clock.nowMs() + RESUMED_MS : resumedUntilMs;
+    lookedMs = clock.nowMs();
     List<?> news = List.of(problem(), own.get().share(nodeId).news(), own.get().takesWork(), own.get().hasStarted(),
         own.get().classes(), own.get().offers(), options.isCallsOnly());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
@@ -150,7 +194,7 @@ final class Peers {
         || leadership.role().equals(new Role.Follower(null));
     told = news;
     // Without a log, the oldest member leads. If a link could drop it, one busy event loop would make two leaders.
-    boolean hasElections = log != null || haveMetVoter();
+    boolean hasElections = hasElections();
     for (String node : others()) {
       int silent = link.hasAnswered(node) ? 0 : silentLooks.getOrDefault(node, 0) + 1;
       silentLooks.put(node, silent);
@@ -209,6 +253,9 @@ final class Peers {
       logger.info("the host at {} is in the cluster", said.address());
     }
     nodes.put(node, said);
+    if (isNew) { // a program may start another host on the same Vert.x
+      stopped.remove(node);
+    }
     away.remove(said.voter());
     if (log != null && said.canVote()) {
       log.found(said.voter(), said.host(), said.port(), isNew);
@@ -235,7 +282,7 @@ final class Peers {
       if (gone.canVote()) {
         away.put(gone.voter(), gone);
       }
-      listener.left(node);
+      listener.left(node, gone);
     }
   }
 
@@ -263,9 +310,10 @@ final class Peers {
    * question that is under way gets more time: on a busy machine, the first TLS handshake takes seconds.
    */
   boolean haveMet() {
-    int mostLooks = nodes.keySet().containsAll(asked) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS;
+    Predicate<String> isKnown = node -> nodes.containsKey(node) || !hasElections() && stopped.containsKey(node);
+    int mostLooks = asked.stream().allMatch(isKnown) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS;
     return (members.hasSearched() || hasWaitedLongEnough()) && members.nodes().stream().allMatch(node ->
-        node.equals(nodeId) || nodes.containsKey(node) || looks - foundAt.getOrDefault(node, looks) > mostLooks);
+        node.equals(nodeId) || isKnown.test(node) || looks - foundAt.getOrDefault(node, looks) > mostLooks);
   }
 
   boolean hasWaitedLongEnough() {
@@ -290,11 +338,11 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers())
+            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers(), phase())
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
             problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share,
-            options.getChecksUsers(), own.get().offers());
+            options.getChecksUsers(), own.get().offers(), Peer.HostPhase.SERVING);
   }
 
   private boolean standsIn(Share share) {

@@ -64,9 +64,13 @@ final class Succession {
   private long yieldAgainMs = Long.MIN_VALUE;
   private Runnable whenLeading = () -> { };
 
-  /** The sender was elected. Gives the names of the objects in the memory of the receiver. */
+  /**
+   * The sender was elected. Gives the names of the objects in the memory of the receiver.
+   *
+   * @param isLate whether it has led for a while, and only meets the receiver now; null before version 0.8
+   */
   @Message.Topic("owner")
-  private record Leads(long term, String cluster) implements Message<List<String>> {
+  private record Leads(long term, String cluster, Boolean isLate) implements Message<List<String>> {
   }
 
   /**
@@ -86,7 +90,8 @@ final class Succession {
     this.forwarder = forwarder;
     this.names = names;
     this.clock = clock;
-    link.answer(leadership.partition(), Leads.class, (from, said) -> follow(from, said.term, said.cluster));
+    link.answer(leadership.partition(), Leads.class, (from, said) -> staysWithLeader(from, said)
+        ? Future.failedFuture(new Unavailable("this node has another leader")) : follow(from, said.term, said.cluster));
   }
 
   /** Callable from any thread. */
@@ -121,15 +126,18 @@ final class Succession {
     }
     leadership.takeOver(term);
     forwarder.recall();
+    names.takeOver();
     beforeCalls.accept(leadership.nodeId(), copy.log() == null);
     discarded = Promise.promise();
     latestTerm = Math.max(latestTerm, term.number());
     voters.raiseProtocol(); // so that a new cluster takes all that this version can write from its first call on
     Map<String, Future<Void>> all = new TreeMap<>();
-    peers.those(this::knowsPartition).forEach(node -> all.put(node, introduce(node, term.number())));
+    peers.those(this::knowsPartition).forEach(node -> all.put(node, introduce(node, term.number(), false)));
     introduced = Future.join(List.copyOf(all.values()));
     all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
-    clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values()))).onComplete(done -> {
+    // Without a log, all objects are in the memory of nodes, and a name that is given twice makes a second holder.
+    (copy.log() == null ? clock.atMost(LATE_INTRODUCTIONS_MS, introduced)
+        : clock.atMost(INTRODUCTIONS_MS, Future.join(List.copyOf(all.values())))).onComplete(done -> {
       if (leadership.keeping() == term && !yieldToBetter() && serve(term)) {
         List<Phase> phases = new ArrayList<>(term.phases());
         phases.add(new Phase("restoring objects", restoredMs));
@@ -152,7 +160,7 @@ final class Succession {
   void met(String node, Peer said, boolean isNew) {
     if (leadership.keeping() != null && knowsPartition(said)
         && (isNew || !said.follows(leadership.nodeId(), leadership.partition()))) {
-      introduce(node, latestTerm); // version 0.2 may have announced a later term than the log's
+      introduce(node, latestTerm, true); // version 0.2 may have announced a later term than the log's
     }
   }
 
@@ -162,14 +170,15 @@ final class Succession {
   }
 
   /** Repeated if a message is lost: the node may follow this one already, and then nothing else has it answer. */
-  private Future<Void> introduce(String node, long term) {
-    return tell(node, term).onFailure(e -> clock.run(() -> {
-      if (peers.all().containsKey(node) && !node.equals(latestLeader)) { // else it is lost, as leaders mostly are
+  private Future<Void> introduce(String node, long term, boolean isLate) {
+    return tell(node, term, isLate).onFailure(e -> clock.run(() -> {
+      boolean mayMeetRival = copy.log() == null && e instanceof Unavailable;
+      if (peers.all().containsKey(node) && !node.equals(latestLeader) && !mayMeetRival) { // else that is no surprise
         logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
             : "leader of partition " + leadership.partition(), e.getMessage());
       }
       if (isLost(e) && untold.add(node)) {
-        forwarder.insistAfter(e, () -> tell(node, latestTerm), failure -> isLost(failure)
+        forwarder.insistAfter(e, () -> tell(node, latestTerm, true), failure -> isLost(failure)
             && leadership.keeping() != null && peers.all().containsKey(node)).onComplete(over -> untold.remove(node));
       }
     }));
@@ -179,9 +188,9 @@ final class Succession {
     return failure instanceof Unknown || failure instanceof Unavailable;
   }
 
-  private Future<Void> tell(String node, long term) {
+  private Future<Void> tell(String node, long term, boolean isLate) {
     ReplicatedLog log = copy.log();
-    return link.ask(node, leadership.partition(), new Leads(term, log == null ? NO_LOG : log.cluster()))
+    return link.ask(node, leadership.partition(), new Leads(term, log == null ? NO_LOG : log.cluster(), isLate))
         .onSuccess(inMemory -> names.areAt(node, inMemory)).mapEmpty();
   }
 
@@ -233,6 +242,13 @@ final class Succession {
     if (discarded != null) {
       discarded.tryComplete();
     }
+  }
+
+  /** Without a log, two leaders that meet settle between them which one stays. Their followers wait for that. */
+  private boolean staysWithLeader(String rival, Leads said) {
+    String own = leadership.leader();
+    return said.cluster.equals(NO_LOG) && said.isLate != null && own != null && !own.equals(rival)
+        && peers.claimants().contains(own) && (said.isLate || !peers.all().containsKey(rival));
   }
 
   private Future<List<String>> follow(String leader, long term, String cluster) {

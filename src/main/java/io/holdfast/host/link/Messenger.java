@@ -28,6 +28,14 @@ public interface Messenger {
   /** Whether the node belongs to the cluster, as far as this one knows. */
   boolean isMember(String node);
 
+  /**
+   * Whether this node has another leader than that one, in a cluster without a log. A leader that was paused or cut off
+   * still takes itself for the leader, and the other nodes for lost.
+   */
+  default boolean isRival(String node) {
+    return false;
+  }
+
   /** See {@link Transport#isSilent}. */
   boolean isSilent(String node);
 

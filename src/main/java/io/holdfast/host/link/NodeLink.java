@@ -155,6 +155,27 @@ public final class NodeLink {
     };
   }
 
+  /** Whether calls of this node are under way. Questions do not count. */
+  public boolean hasCalls() {
+    return nodes.values().stream().anyMatch(RemoteNode::hasCalls);
+  }
+
+  /** Whether calls of this object are under way to other nodes than that one, which may be null. */
+  public boolean hasCallsElsewhere(String object, String node) {
+    return nodes.values().stream().anyMatch(remote -> !remote.id().equals(node) && remote.hasCallsOf(object));
+  }
+
+  /** The highest number among the calls that have come from that node; 0 if none is known. */
+  public long lastCallOf(String node) {
+    RemoteNode remote = nodes.get(node);
+    return remote == null ? 0 : remote.lastCall();
+  }
+
+  /** The node has stopped. Calls with higher numbers had not reached it by then, so they may go elsewhere. */
+  public void runsNoCallAfter(String node, long lastCall) {
+    remote(node).runsNoCallAfter(lastCall);
+  }
+
   /** Whether the node has answered anything since this was last asked. */
   public boolean hasAnswered(String node) {
     RemoteNode remote = nodes.get(node);

@@ -83,6 +83,8 @@ public final class RemoteNode {
   private final AtomicInteger questions = new AtomicInteger(); // among them
   private final ConcurrentHashMap<String, Integer> byObject = new ConcurrentHashMap<>(); // the others
   private final ConcurrentHashMap<Long, NodeCall> incoming = new ConcurrentHashMap<>();
+  private volatile long lastIncoming;
+  private volatile long lastThatMayRun = Long.MAX_VALUE; // of the outgoing calls
   private boolean hasAnswered;
   private volatile String gone; // who has left the cluster, "this node" or "that node"; null while both are there
 
@@ -115,6 +117,22 @@ public final class RemoteNode {
     boolean has = hasAnswered;
     hasAnswered = false;
     return has;
+  }
+
+  boolean hasCalls() {
+    return !byObject.isEmpty();
+  }
+
+  boolean hasCallsOf(String object) {
+    return byObject.containsKey(object);
+  }
+
+  long lastCall() {
+    return lastIncoming;
+  }
+
+  void runsNoCallAfter(long id) {
+    lastThatMayRun = id;
   }
 
   boolean isIdle() {
@@ -161,7 +179,7 @@ public final class RemoteNode {
       tell(LinkMessage.CANCEL, id);
     });
     if (gone != null) { // since this method began: left() may have missed this call
-      answered(id, this::failUnanswered);
+      failUnanswered(id);
     }
   }
 
@@ -227,9 +245,13 @@ public final class RemoteNode {
     }
   }
 
-  private void failUnanswered(SentCall sent) {
-    sent.fate.lost(true, sent.call + " was sent to node " + node + ", but " + (gone == null ? "that node" : gone)
-        + " left the cluster before the answer came; it may have run");
+  private void failUnanswered(long id) {
+    answered(id, sent -> {
+      boolean mayHaveRun = id <= lastThatMayRun || sent.call instanceof Question;
+      sent.fate.lost(mayHaveRun, sent.call + " was sent to node " + node + ", but "
+          + (gone == null ? "that node" : gone) + " left the cluster before the answer came; it "
+          + (mayHaveRun ? "may have run" : "did not run"));
+    });
   }
 
   /**
@@ -250,7 +272,7 @@ public final class RemoteNode {
   void left(String who) {
     gone = who;
     for (long id : new TreeSet<>(outgoing.keySet())) {
-      answered(id, this::failUnanswered);
+      failUnanswered(id);
     }
     incoming.values().forEach(Call::callerLeft);
     incoming.clear();
@@ -293,6 +315,7 @@ public final class RemoteNode {
       call.mayBeCopy();
     }
     incoming.put(message.id, call);
+    lastIncoming = Math.max(lastIncoming, message.id);
     return call;
   }
 
@@ -312,7 +335,7 @@ public final class RemoteNode {
         answered(id, late -> late.call.fail(new Unknown("node " + node + " did not answer " + late.call
             + " before its deadline; it may have run")));
       } else if (now - call.sentMs >= STRANGER_MS && !isMember.test(node)) {
-        answered(id, this::failUnanswered);
+        failUnanswered(id);
       } else if (now - call.sentMs >= NodeLink.CHECK_EVERY_MS) {
         if (call.cancelled) {
           tell(LinkMessage.CANCEL, id);

@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.journal.Journal;
@@ -122,6 +123,16 @@ public interface Directory extends Messenger {
     return Optional.empty();
   }
 
+  /** That node no longer has the object. Returns whether it is worth looking for the name again. */
+  default boolean forgetPlace(String name, String node) {
+    return false;
+  }
+
+  /** The error for a name that no object has. */
+  default HoldfastException notFound(String name) {
+    return Missing.noSuchObject(name);
+  }
+
   /** Whether each host makes named objects itself, as in a cluster without a log, instead of the leader. */
   default boolean spreadsObjects() {
     return false;
@@ -137,8 +148,20 @@ public interface Directory extends Messenger {
     return Future.succeededFuture();
   }
 
-  /** Routes a call anew, because its object has left this node. Returns false if there is no other. */
-  default boolean routeAgain(Call call) {
+  // ---------------------------------------------------------------- objects in memory that change their node
+
+  /** Keeps a call that enters here from overtaking earlier ones that are following their object to another node. */
+  default boolean holdsBack(Call call) {
+    return false;
+  }
+
+  /** Whether another node is handing its objects over, so that an object that is missing here may be about to come. */
+  default boolean expectsObjects() {
+    return false;
+  }
+
+  /** Whether that node has stopped in an orderly way. */
+  default boolean hasStopped(String node) {
     return false;
   }
 

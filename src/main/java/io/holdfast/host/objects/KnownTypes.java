@@ -61,7 +61,7 @@ public final class KnownTypes {
 
   /** Makes a stored object without its facts. Throws what the constructor of its class throws. */
   SharedObject<?> create(Made made, ObjectType type) {
-    return type.model().declaration() == StandingInstance.class ? new StandingInstance(recipes, null)
+    return type.model().declaration() == StandingInstance.class ? new StandingInstance(recipes)
         : type.create(made.options());
   }
 

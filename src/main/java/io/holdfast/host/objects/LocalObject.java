@@ -39,13 +39,22 @@ public final class LocalObject {
   final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
   volatile Future<String> deployment;
   volatile HoldfastException disowned; // null unless another host leads its partition now
+  final long madeWallMs; // on whichever node; the older of two objects of one name keeps it
+  volatile boolean belongsToProgram; // which has made the instance, and would deploy it again after a restart
+  boolean isMoving; // to or from another node; on the core's thread
   private final AtomicLong awaitsClassUntilMs = new AtomicLong(Long.MAX_VALUE); // set by the first call that waits
 
-  LocalObject(String name, DictValue options, boolean lasts, int partition) {
+  LocalObject(String name, DictValue options, boolean lasts, int partition, long madeWallMs) {
+    this.madeWallMs = madeWallMs;
     this.partition = partition;
     creator = HostNotes.creator(options);
     this.name = name;
     this.lasts = lasts;
+  }
+
+  /** It ends with this node, even if its type could move. */
+  public void keepHere() {
+    belongsToProgram = true;
   }
 
   /** Deploys the object first, if it comes from the journal and has not been called yet. */

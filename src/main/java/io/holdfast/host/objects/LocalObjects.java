@@ -18,6 +18,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.QuotaUse;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
@@ -30,6 +31,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +64,7 @@ public final class LocalObjects {
   private final ConcurrentSkipListMap<String, LocalObject> entries = new ConcurrentSkipListMap<>();
   private final ConcurrentHashMap<String, Future<Void>> leaving = new ConcurrentHashMap<>(); // till their end is kept
   private final AtomicInteger count = new AtomicInteger();
+  private final AtomicInteger changes = new AtomicInteger();
   private final AtomicIntegerArray lasting = new AtomicIntegerArray(PartitionLayout.MOST_PARTITIONS);
   private volatile boolean serving; // what was kept has its names
   private volatile HoldfastException ended; // why nothing is made any more
@@ -127,6 +130,11 @@ public final class LocalObjects {
     return directory.layout().partitionOf(name);
   }
 
+  /** Changes whenever an object comes or goes. */
+  public int changes() {
+    return changes.get();
+  }
+
   /** How many durable objects of that partition are here. */
   int lastingIn(int partition) {
     return lasting.get(partition);
@@ -166,7 +174,7 @@ public final class LocalObjects {
    */
   public Registered make(String name, ObjectType type, DictValue options, long ttlMs, boolean lasts,
       Supplier<SharedObject<?>> factory, EventLoop loop) {
-    LocalObject mine = new LocalObject(name, options, lasts, directory.layout().partitionOf(name));
+    LocalObject mine = new LocalObject(name, options, lasts, partitionOf(name), shared.time().wall().getAsLong());
     ObjectVerticle.ObjectServices services = lasts ? ofPartition.apply(mine.partition) : shared;
     HoldfastException over = serving || ended != null ? ended
         : new Unavailable("'" + name + "' was not made: this host is starting; try again in a moment");
@@ -194,6 +202,7 @@ public final class LocalObjects {
 
   private int count(LocalObject entry, int more) {
     lasting.addAndGet(entry.partition, entry.lasts ? more : 0);
+    changes.incrementAndGet();
     return count.addAndGet(more);
   }
 
@@ -305,7 +314,7 @@ public final class LocalObjects {
 
   /** Registers a restored object under its name. It is deployed when it is called. */
   void restore(RestoredObject object, int partition) {
-    LocalObject entry = new LocalObject(object.made().object(), object.made().options(), true, partition);
+    LocalObject entry = new LocalObject(object.made().object(), object.made().options(), true, partition, 0);
     restore(entry, object);
     if (entries.putIfAbsent(entry.name, entry) == null) {
       count(entry, 1);
@@ -323,6 +332,29 @@ public final class LocalObjects {
           .onFailure(entry.made::tryFail));
     }
     entry.dormant = object instanceof Dormant sleeper ? sleeper : null; // last: others see the object now
+  }
+
+  /** Runs an object in memory that another node has had until now, unless the name is taken here. */
+  Registered adopt(ObjectVerticle object, long madeWallMs) {
+    LocalObject mine = new LocalObject(object.runtime().name(), object.runtime().options(), false, 0, madeWallMs);
+    LocalObject there = entries.putIfAbsent(mine.name, mine);
+    if (there != null) {
+      return new Registered(there, false);
+    }
+    count(mine, 1);
+    quotas.restore(mine);
+    deploy(mine, object, CreateOptions.FOR_EVER).onSuccess(mine.made::tryComplete).onFailure(mine.made::tryFail);
+    return new Registered(mine, true);
+  }
+
+  /** What the objects in memory have in common. */
+  ObjectVerticle.ObjectServices services() {
+    return shared;
+  }
+
+  /** Runs work that would take too long for an event loop. */
+  <T> Future<T> offLoop(Callable<T> work) {
+    return OwnThreads.HOST.run(root, work);
   }
 
   /** Tries again to load the dormant objects. */

@@ -18,6 +18,10 @@ public final class Missing {
         new ObjectGone("the object '" + name + "' is gone; ask for the name again to get a new one"));
   }
 
+  static String lost(String name, String address) {
+    return "'" + name + "' was lost with its node, " + address + ", which has left the cluster";
+  }
+
   public static NoSuchObject noSuchObject(String name) {
     String message = Names.isAnonymous(name) ? "the object '" + HoldfastException.shortened(name)
         + "' no longer exists. It had no name, so it lived in the memory of a host that was restarted since, or it was "

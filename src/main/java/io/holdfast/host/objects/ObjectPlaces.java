@@ -3,8 +3,14 @@ package io.holdfast.host.objects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Names;
 import io.holdfast.wire.LruMap;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,7 +32,8 @@ public final class ObjectPlaces {
   private final String nodeId;
   private final Predicate<String> isMember;
   private final Map<String, String> nodes = new ConcurrentHashMap<>(); // by the object's name
-  private final LruMap<String, Boolean> lost = new LruMap<>(MOST_LOST); // guarded by itself
+  private final Set<String> unconfirmed = ConcurrentHashMap.newKeySet(); // remembered before this node began to lead
+  private final Map<String, String> lost = Collections.synchronizedMap(new LruMap<>(MOST_LOST)); // nodes' addresses
 
   public ObjectPlaces(String nodeId, Predicate<String> isMember) {
     this.nodeId = nodeId;
@@ -64,16 +71,19 @@ public final class ObjectPlaces {
 
   /** Why nobody has the object. */
   public HoldfastException missing(String name) {
-    boolean wasLost;
-    synchronized (lost) {
-      wasLost = lost.containsKey(name);
-    }
-    if (wasLost) {
-      return Missing.gone(name).reworded("'" + name + "' was lost with its node, which has left the cluster; ask for "
-          + "the name again to get a new one");
+    String node = lost.get(name);
+    if (node != null) {
+      return Missing.gone(name).reworded(Missing.lost(name, node) + "; ask for the name again to get a new one");
     }
     return Names.isAnonymous(name) && !isMember.test(nodeOfAnonymous(name)) ? Missing.gone(name)
         : Missing.noSuchObject(name);
+  }
+
+  /** The same for a caller that looks for the name. */
+  public HoldfastException notFound(String name) {
+    String node = lost.get(name);
+    return node == null ? Missing.noSuchObject(name) : Missing.noSuchObject(name).reworded(Missing.lost(name, node)
+        + "; create it again, or start a node that deploys it");
   }
 
   /** Another node has said so; it can be asked again. */
@@ -91,6 +101,31 @@ public final class ObjectPlaces {
     nodes.remove(name, node);
   }
 
+  /** The object has moved. Has no effect if it is known to be at a third node. */
+  public void moved(String name, String from, String to) {
+    if (to.equals(nodeId)) {
+      nodes.remove(name, unconfirmed.contains(name) ? nodes.getOrDefault(name, from) : from);
+    } else if (from.equals(nodeId) || unconfirmed.contains(name)) {
+      nodes.put(name, to);
+    } else {
+      nodes.replace(name, from, to);
+    }
+    unconfirmed.remove(name);
+  }
+
+  /** This node begins to lead. What it remembers may be out of date, until each node has named its objects. */
+  public void doubtAll(Predicate<String> isHere) {
+    nodes.keySet().removeIf(isHere);
+    unconfirmed.clear();
+    unconfirmed.addAll(nodes.keySet());
+  }
+
+  /** That node has these names, and none of the others that were remembered for it. */
+  public void confirm(String node, List<String> names) {
+    names.stream().filter(unconfirmed::remove).forEach(name -> nodes.put(name, node));
+    unconfirmed.removeIf(name -> nodes.remove(name, node));
+  }
+
   /**
    * At the owner: gives the name to that node, unless it is taken.
    *
@@ -99,6 +134,7 @@ public final class ObjectPlaces {
    */
   public String claim(String name, String node, Predicate<String> isHere) {
     String at = nodes.compute(name, (key, now) -> now != null ? now : isHere.test(name) ? null : node);
+    lost.remove(name);
     return at == null ? nodeId : at;
   }
 
@@ -112,20 +148,23 @@ public final class ObjectPlaces {
       }
       return at;
     });
+    lost.remove(name);
     return other[0] == null ? nodeId : other[0];
   }
 
-  /** The node has left, and its objects are lost. @return whether there were any */
-  public boolean left(String node) {
-    boolean any = false;
-    for (Map.Entry<String, String> each : nodes.entrySet()) {
-      if (each.getValue().equals(node) && nodes.remove(each.getKey(), node)) {
-        any = true;
-        synchronized (lost) {
-          lost.put(each.getKey(), true);
-        }
+  /**
+   * The node has left. Returns the names of the objects that are lost with it, in order.
+   *
+   * @param more further names that it had
+   */
+  public SortedSet<String> left(String node, String address, Collection<String> more) {
+    SortedSet<String> names = new TreeSet<>(more);
+    nodes.forEach((name, at) -> {
+      if (at.equals(node) && nodes.remove(name, node)) {
+        names.add(name);
       }
-    }
-    return any;
+    });
+    names.forEach(name -> lost.put(name, address));
+    return names;
   }
 }

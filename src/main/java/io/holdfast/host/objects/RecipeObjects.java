@@ -1,12 +1,9 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
-import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
@@ -16,7 +13,6 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.instance.StandingInstance;
@@ -28,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,8 +38,6 @@ public final class RecipeObjects implements Recipes.Runner {
   private static final Logger log = LoggerFactory.getLogger(RecipeObjects.class);
   /** For so long, a node whose factory or class has failed leaves the object to others. */
   private static final long FAILED_MS = 300_000;
-  private static final long HAND_OVER_MS = 2_000;
-  private static final long HANDED_OVER_MS = 30_000;
 
   private final Recipes recipes;
   private final StandingObjects standing;
@@ -53,7 +46,6 @@ public final class RecipeObjects implements Recipes.Runner {
   private final Scheduler clock;
   private final HostSide host;
   private final Map<String, Long> expectedUntilMs = new ConcurrentHashMap<>();
-  private final Map<String, Handed> handed = new ConcurrentHashMap<>();
   private final Set<String> withdrawn = ConcurrentHashMap.newKeySet(); // in this node's memory, without a recipe
   private volatile boolean isOpen;
   private volatile boolean isLeaving;
@@ -66,20 +58,14 @@ public final class RecipeObjects implements Recipes.Runner {
 
     HostedActors actors();
 
+    Moves moves();
+
     boolean isDurable();
 
     /** Whether the program has said that it wants no journal. */
     boolean hasChosenMemory();
 
     boolean isCallsOnly();
-  }
-
-  /** The state of an object that its node no longer runs, for whichever node makes it next. */
-  @Message.Topic("standing.state")
-  private record HandsOver(String name, long version, DictValue state) implements Message<Void> {
-  }
-
-  private record Handed(StateBecame state, long untilMs) {
   }
 
   public RecipeObjects(Recipes recipes, StandingObjects standing, LocalObjects objects, Directory directory,
@@ -90,12 +76,6 @@ public final class RecipeObjects implements Recipes.Runner {
     this.directory = directory;
     this.clock = clock;
     this.host = host;
-    directory.answer(HandsOver.class, (from, said) -> {
-      if (recipes.find(said.name) != null) {
-        handed.put(said.name, new Handed(new StateBecame(said.version, said.state), clock.nowMs() + HANDED_OVER_MS));
-      }
-      return Future.succeededFuture();
-    });
   }
 
   // ---------------------------------------------------------------- recipes come and go
@@ -231,13 +211,10 @@ public final class RecipeObjects implements Recipes.Runner {
     }
     ObjectType type = ObjectType.ofStanding(recipe.type.name());
     LocalObjects.Registered[] mine = new LocalObjects.Registered[1];
-    Supplier<StandingInstance> object = () -> {
-      Handed before = handed.remove(name);
-      return new StandingInstance(recipes, before == null ? null : before.state);
-    };
     return directory.claim(name, () -> mine[0] = objects.make(name, type, HostNotes.OF_STANDING, CreateOptions.FOR_EVER,
-        host.isDurable(), object::get, null)).compose(owner -> mine[0] == null || !mine[0].created()
-            ? Future.succeededFuture() : mine[0].entry().made().<Void>mapEmpty()
+        host.isDurable(), () -> new StandingInstance(recipes), null))
+        .compose(owner -> mine[0] == null || !mine[0].created() ? Future.succeededFuture()
+            : mine[0].entry().made().<Void>mapEmpty()
                 .recover(why -> directory.release(name).transform(released -> Future.failedFuture(why))));
   }
 
@@ -262,7 +239,6 @@ public final class RecipeObjects implements Recipes.Runner {
     long nowMs = clock.nowMs();
     expectedUntilMs.keySet().removeIf(name -> objects.has(name) || directory.placeOf(name).isPresent()
         || !directory.decides(name) || recipes.find(name) == null && directory.offers(name).isEmpty());
-    handed.values().removeIf(state -> state.untilMs < nowMs);
     if (directory.spreadsObjects()) {
       recipes.all().stream().filter(this::hasFailed).forEach(failed -> withdrawn.add(failed.recipe.name()));
       withdrawn.forEach(this::passOn);
@@ -295,20 +271,15 @@ public final class RecipeObjects implements Recipes.Runner {
 
   /** Without a log: gives up an object that has no instance here, if another node can run it. */
   private Future<Void> passOn(String name) {
-    List<String> others = List.copyOf(directory.offers(name).keySet());
-    if (others.isEmpty() || !withdrawn.remove(name)) {
+    if (!isOfferedElsewhere(name) || !withdrawn.remove(name)) {
       return Future.succeededFuture();
     }
-    HoldfastException moved = new Unavailable("the call did not run: '" + name + "' is moving to another node; repeat "
-        + "the call");
-    return here(name).compose(object -> object == null ? Future.succeededFuture() : object.giveUp()
-        .compose(state -> state == null ? Future.succeededFuture() : clock.atMost(HAND_OVER_MS, Future.join(others
-            .stream().map(node -> directory.ask(node, new HandsOver(name, state.version(), state.state()))).toList())))
-        .compose(told -> object.rescueCalls((call, failure) -> failure == moved && directory.routeAgain(call)))
-        .compose(rescued -> {
-          objects.lose(name, moved);
-          return clock.atMost(HAND_OVER_MS, directory.release(name));
-        }));
+    return here(name).compose(object -> object == null ? Future.succeededFuture(true)
+        : clock.ask(() -> host.moves().passOn(name))).onSuccess(hasLeft -> {
+          if (!hasLeft && recipes.find(name) == null) {
+            withdrawn.add(name);
+          }
+        }).mapEmpty();
   }
 
   @Override

@@ -1,6 +1,11 @@
 /**
  * The objects of this host, by name, and how they come from the log and go back to it.
  *
+ * <p><b>Moves.</b> Without a log, an object changes its node in the form that it would have in a snapshot.
+ * {@code Moves} decides what leaves, a {@code Shipment} freezes and streams it, and {@code Arrivals} receives it. One
+ * mechanism serves a stop, an undeployment and the merge after a split. {@code MoveRoutes} is the cluster's part: who
+ * may receive, and how calls follow in order.
+ *
  * <p><b>Remembered schemas.</b> They are records in the log of partition 0, and each host exchanges them with the
  * leader of that partition. The version that a type stores before a rollback is recorded in the same way. Start at
  * {@code SchemaRegistry} and {@code Migrations}.

@@ -173,7 +173,9 @@ public final class ObjectService {
       name.ifPresent(Names::requireValid);
       ObjectType known = types.find(type);
       boolean isOwners = name.isPresent() && !directory.spreadsObjects();
-      if (!directory.decides(name.orElse("")) && (isOwners || settings.isCallsOnly() || known == null)) {
+      boolean isForWorker = known == null && asked.alone() && directory.spreadsObjects() && standIns.areHere();
+      if (!directory.decides(name.orElse("")) && !isForWorker
+          && (isOwners || settings.isCallsOnly() || known == null)) {
         return retry(TRIES, () -> createElsewhere(asked, type, name, options, known, classWaitEndMs));
       }
       boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
@@ -212,7 +214,13 @@ public final class ObjectService {
     return local != null ? existing(asked, local, name, type, wanted)
         : claim(name, maker, at -> at.equals(directory.nodeId()) // another call of this node made it meanwhile
             ? Future.failedFuture(Missing.gone(name))
-            : asked.ask(at, "create", type, Optional.of(name), wanted.given()));
+            : askPlace(asked, at, name, "create", type, Optional.of(name), wanted.given()));
+  }
+
+  /** Fails with {@code ObjectGone} also if that node has stopped meanwhile, so that its objects may be elsewhere. */
+  private Future<Created> askPlace(HostCall asked, String node, String name, String operation, Object... arguments) {
+    return asked.<Created>ask(node, operation, arguments).recover(e -> Future.failedFuture(
+        e instanceof ObjectGone || directory.hasStopped(node) ? Missing.gone(name) : e));
   }
 
   /**
@@ -282,10 +290,17 @@ public final class ObjectService {
       return Future.failedFuture(HostedActors.isReserved(name));
     }
     return Future.succeededFuture(name).map(Names::requireValid).compose(valid -> claim(name,
-        () -> objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null),
+        () -> keptHere(objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null)),
         owner -> Future.failedFuture(new WrongType("the name '" + name + "' is taken by an object on node " + owner
             + "; drop that first, or use another name. To deploy one object on several nodes, so that another takes "
             + "over, use SharedVerticle.durable or SharedVerticle.singleton"))));
+  }
+
+  private static LocalObjects.Registered keptHere(LocalObjects.Registered made) {
+    if (made.created()) {
+      made.entry().keepHere();
+    }
+    return made;
   }
 
   /**
@@ -314,11 +329,13 @@ public final class ObjectService {
     if (local != null) {
       return existing(asked, local, name.get(), type, wanted);
     } else if (at.isPresent()) {
-      return asked.ask(at.get(), "create", type, name, wanted.given());
+      return askPlace(asked, at.get(), name.get(), "create", type, name, wanted.given());
     } else if (name.isPresent() && directory.layout().keyOf(name.get()) != null) {
       return Future.failedFuture(unknownType(type, "An object that lives in a worker needs a name without a {tag}"));
     } else if (!standIns.areHere()) {
-      return Future.failedFuture(unknownType(type));
+      return directory.placeOf(Names.WORKERS).filter(pool -> directory.spreadsObjects())
+          .map(pool -> asked.<Created>ask(pool, "create", type, name, wanted.given()))
+          .orElseGet(() -> Future.failedFuture(unknownType(type)));
     }
     return name.isEmpty() ? makeByWorker(asked, type, name, wanted)
         : standIns.makeOnce(name.get(), asked.deadlineMs(), () -> makeByWorker(asked, type, name, wanted),
@@ -419,10 +436,11 @@ public final class ObjectService {
       if (led && at.isEmpty() && (recipeObjects.makeNow(name) || recipeObjects.isExpected(name))) {
         return pause().compose(paused -> findNow(asked, name));
       }
-      return at.isPresent() ? asked.<Created>ask(at.get(), "find", name)
-          .recover(e -> Future.failedFuture(e instanceof ObjectGone ? Missing.gone(name) : e))
+      return at.isPresent() ? askPlace(asked, at.get(), name, "find", name)
+          .recover(e -> e instanceof ObjectGone && directory.forgetPlace(name, at.get()) ? findNow(asked, name)
+              : Future.failedFuture(e))
           : led && directory.decides(name)
-              ? Future.failedFuture(unknownType == null ? Missing.noSuchObject(name) : unknownType)
+              ? Future.failedFuture(unknownType == null ? directory.notFound(name) : unknownType)
           : asked.askOwner(name, "find", name);
     });
   }

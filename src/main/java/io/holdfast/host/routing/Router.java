@@ -51,6 +51,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Router implements Routes {
+  private static final long ARRIVAL_POLL_MS = 10;
+
   private final LocalObjects objects;
   private final HostedActors actors;
   private final Directory directory;
@@ -227,7 +229,7 @@ public final class Router implements Routes {
   }
 
   private void route(Call call, HostCall asked) {
-    if (!callHere(call, asked)) {
+    if (!directory.holdsBack(call) && !callHere(call, asked)) {
       String name = call.target().name();
       objects.whenGone(name).onSuccess(gone -> directory.call(call))
           .onFailure(e -> call.fail(Missing.of(call.target(), e)));
@@ -328,6 +330,9 @@ public final class Router implements Routes {
         object.sessions().requireUndelivered(call);
       }
       turn = call.operation().equals(JointTurn.OPERATION) ? new JointTurn(call, other -> besides(object, other)) : call;
+      if (turn != call && !object.lasts()) {
+        call.rescuedBy(object);
+      }
     } catch (HoldfastException refused) {
       call.fail(refused);
       return;
@@ -345,6 +350,9 @@ public final class Router implements Routes {
       return Future.failedFuture(new BadArguments("'" + first.runtime().name() + "' and '" + name + "' are not bound "
           + "to be in the same partition, so they cannot be in one batch; let both names begin with the same {tag}, or "
           + "neither with one"));
+    } else if (entry == null && directory.expectsObjects()) { // it may be in a later shipment than the first
+      return Future.future(paused -> first.after(ARRIVAL_POLL_MS, paused::complete))
+          .compose(paused -> besides(first, other));
     }
     return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
         directory.decides(name) && directory.placeOf(name).isEmpty()

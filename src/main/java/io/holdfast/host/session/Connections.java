@@ -261,7 +261,7 @@ public final class Connections {
         .map(Described::of).toList(), some -> messenger.ask(leader, new SessionMessages.Open(some, asNew))),
         failure -> (failure instanceof Unknown || failure instanceof Unavailable) && number == introductions
             && messenger.isMember(leader));
-    ledgers.askAboutAll();
+    ledgers.introduced();
   }
 
   // ---------------------------------------------------------------- calls

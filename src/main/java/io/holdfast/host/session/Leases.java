@@ -197,7 +197,8 @@ final class Leases {
       said.ids().forEach(this::expect);
     }
     List<String> ended = said.ids().stream().filter(id -> !ledger.enlist(id, node(from))).toList();
-    return Future.succeededFuture(new Enlisted(ended, said.ids().stream().filter(ledger::isAway).toList()));
+    return Future.succeededFuture(new Enlisted(ended, said.ids().stream().filter(ledger::isAway).toList(),
+        ended.stream().map(ledger.registry()::floor).toList()));
   }
 
   Future<List<Checked>> check(String from, SessionMessages.Check said) {

@@ -202,6 +202,11 @@ public final class Ledger implements SessionLedger {
     questions.add(id);
   }
 
+  /** As {@link #askAbout}. Completes when this ledger has the answers. */
+  Future<?> learnOf(List<String> ids) {
+    return Future.all(ids.stream().map(questions::add).distinct().toList());
+  }
+
   void askAbout(Predicate<Session> which) {
     all().filter(session -> session.state() instanceof Borrowed && which.test(session))
         .forEach(session -> askAbout(session.id()));

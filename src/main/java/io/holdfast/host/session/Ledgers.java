@@ -56,6 +56,7 @@ public final class Ledgers {
   private final Scheduler clock;
   private final Ledger.Node node = new OfNode();
   private final Ledger own;
+  private final Inheritance inheritance;
   private final Future<?> listening;
   private final Map<Integer, Ledger> led = new ConcurrentHashMap<>(); // by partition
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
@@ -76,6 +77,7 @@ public final class Ledgers {
     this.messenger = messenger;
     this.clock = clock;
     this.maxSessions = maxSessions;
+    inheritance = new Inheritance(messenger, clock);
     own = make(Ledger.MEMORY);
     own.open(new SessionRegistry(), new MemoryJournal(clock::wallMs));
     own.restoring(Future.succeededFuture());
@@ -104,11 +106,15 @@ public final class Ledgers {
     messenger.answer(SessionMessages.SettleHere.class,
         (from, said) -> own.settle(said.id(), said.operation(), said.calls()));
     messenger.answer(SessionMessages.Ended.class, (from, said) -> {
-      endHere(said.id(), said.floor());
+      if (!messenger.isRival(from)) {
+        endHere(said.id(), said.floor());
+      }
       return Future.succeededFuture();
     });
     messenger.answer(SessionMessages.Presence.class, (from, said) -> {
-      own.presence(said.id(), said.isAway());
+      if (!messenger.isRival(from)) {
+        own.presence(said.id(), said.isAway());
+      }
       return Future.succeededFuture();
     });
   }
@@ -142,7 +148,7 @@ public final class Ledgers {
 
   /** That term begins. Objects may use the ledger, but clients must wait for {@link #serve}. */
   public void lead(Ledger ledger, SessionRegistry ofLog, Journal ofTerm) {
-    ledger.open(ofLog, ofTerm);
+    ledger.open(ofTerm.durable() || messenger.isAlone() ? ofLog : inheritance.take().orElse(ofLog), ofTerm);
     Ledger before = led.put(ledger.partition(), ledger);
     assert before == null : clock.defect("the ledger of the last term was not discarded");
   }
@@ -177,6 +183,30 @@ public final class Ledgers {
         leases.fail(NodeLink.ELSEWHERE);
       });
     }
+  }
+
+  /** This node is about to step down without a log: tells these hosts its sessions. On the core's thread. */
+  public Future<?> bequeath(List<String> hosts) {
+    return of(0).<Future<?>>map(ledger -> {
+      ledger.all().forEach(ledger::catchUp);
+      return inheritance.leave(ledger, hosts);
+    }).orElseGet(Future::succeededFuture);
+  }
+
+  /** What this node knows of the sessions of objects that are about to leave it. */
+  public List<SessionMessages.Floor> floorsOf(Stream<String> ids) {
+    return ids.distinct().filter(id -> Sender.of(id) instanceof Sender.Client).map(id -> new SessionMessages.Floor(id,
+        copies(id).stream().mapToLong(Session::floor).reduce(own.registry().floor(id), Math::max))).toList();
+  }
+
+  /**
+   * Lets objects that are about to come to this node enlist for these sessions. An object takes a session that this
+   * node does not know for ended. On the core's thread.
+   */
+  public Future<?> borrow(List<SessionMessages.Floor> sessions) {
+    return IdBatches.inParts(sessions.stream().map(SessionMessages.Floor::id).toList(), own::learnOf)
+        .onSuccess(known -> sessions.forEach(each -> Optional.ofNullable(own.find(each.id())).ifPresentOrElse(
+            session -> session.advanceFloor(each.floor()), () -> own.registry().ended(each.id(), each.floor()))));
   }
 
   /** That node has left the cluster. On the core's thread. */
@@ -225,7 +255,13 @@ public final class Ledgers {
     }
   }
 
-  void askAboutAll() {
+  /** Partition 0 has a new leader. */
+  void introduced() {
+    inheritance.take();
+    askAboutAll();
+  }
+
+  private void askAboutAll() {
     Stream.concat(Stream.of(own), further()).forEach(ledger -> ledger.askAbout(any -> true));
   }
 
@@ -239,11 +275,15 @@ public final class Ledgers {
     long askedMs = clock.nowMs();
     return messenger.askLeader(0, new SessionMessages.Enlist(ids)).andThen(answer -> {
       if (answer.succeeded()) {
-        Set<String> ended = Set.copyOf(answer.result().ended());
+        Map<String, Long> ended = new HashMap<>();
+        List<Long> floors = answer.result().floors();
+        for (int i = 0; i < answer.result().ended().size(); i++) {
+          ended.put(answer.result().ended().get(i), floors == null ? 0 : floors.get(i));
+        }
         Set<String> away = Set.copyOf(answer.result().away());
         for (String id : ids) {
-          if (ended.contains(id)) {
-            endHere(id, 0);
+          if (ended.containsKey(id)) {
+            endHere(id, ended.get(id));
           } else {
             Session session = own.findOrAdd(id);
             own.presence(id, away.contains(id));
@@ -265,6 +305,8 @@ public final class Ledgers {
       if (attachment != null) {
         attachment.displaced();
       }
+    } else if (floor > 0) { // an object that knows the session may be on its way here
+      own.registry().ended(id, floor);
     }
   }
 

@@ -70,6 +70,11 @@ public final class SessionMessages {
   record Ended(String id, long floor) implements Message<Void> {
   }
 
+  /** A leader without a log steps down, and tells each host that may succeed it what a log would. */
+  @Topic("session.inherit")
+  record Inherit(List<Described> sessions, List<Floor> floors, List<Floor> ended) implements Message<Void> {
+  }
+
   /** See {@link Connections#settle}: at the objects in the memory of that node. */
   @Topic("session.settle-here")
   record SettleHere(String id, String operation, List<Value> calls) implements Message<Boolean> {
@@ -128,10 +133,12 @@ public final class SessionMessages {
     }
   }
 
-  record Floor(String id, long floor) {
+  /** The session has received the answers of all its calls below this number. */
+  public record Floor(String id, long floor) {
   }
 
-  record Enlisted(List<String> ended, List<String> away) {
+  /** @param floors the last ones of those that have ended, in their order; null before version 0.8 */
+  record Enlisted(List<String> ended, List<String> away, List<Long> floors) {
   }
 
   /** Of a session that has ended, it has only the floor. */

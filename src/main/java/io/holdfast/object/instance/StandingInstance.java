@@ -56,7 +56,6 @@ public final class StandingInstance extends DescribedInstance {
   private Deployed failed; // null unless its latest attempt has failed
   private HoldfastException failure;
   private int failures;
-  private boolean isGivenUp;
   private DictValue unstored; // what the instance began with, if the journal lacks it
 
   /** One instance, from the call of its factory until it is closed. */
@@ -84,10 +83,8 @@ public final class StandingInstance extends DescribedInstance {
   private record Made(InstanceState state, DictValue toStore) {
   }
 
-  /** @param handedOver the state that another node had in its memory; null for none */
-  public StandingInstance(Recipes recipes, StateBecame handedOver) {
+  public StandingInstance(Recipes recipes) {
     this.recipes = recipes;
-    kept = handedOver;
   }
 
   // ---------------------------------------------------------------- for its host; on any thread
@@ -107,22 +104,6 @@ public final class StandingInstance extends DescribedInstance {
     return onContext(() -> Future.succeededFuture(kept));
   }
 
-  /** Makes no further instance, and gives its last state; null if it has none. */
-  public Future<StateBecame> giveUp() {
-    return onContext(() -> {
-      isGivenUp = true;
-      return update().otherwiseEmpty().compose(closed -> stored());
-    });
-  }
-
-  /** Lets the calls that wait for an instance continue elsewhere when the object ends. */
-  public Future<Void> rescueCalls(Call.Rescue elsewhere) {
-    return onContext(() -> {
-      queued().forEach(waiting -> waiting.call().rescuedBy(elsewhere));
-      return Future.succeededFuture();
-    });
-  }
-
   private <T> Future<T> onContext(Supplier<Future<T>> task) {
     return Future.future(done -> host().run(() -> task.get().onComplete(done)));
   }
@@ -135,7 +116,7 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private Deployed wanted() {
-    return whyEnded() != null || isGivenUp || recipes.runner().isLeaving() ? null : recipes.find(objectName());
+    return whyEnded() != null || recipes.runner().isLeaving() ? null : recipes.find(objectName());
   }
 
   /** Takes the next step towards an instance of the present recipe, or none. */

@@ -5,6 +5,8 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.object.Expiry;
 import io.holdfast.object.KeyedState;
+import io.holdfast.object.Mergeable;
+import io.holdfast.object.SharedObject;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.types.state.Lifetimes;
@@ -34,7 +36,7 @@ import org.jetbrains.annotations.ApiStatus;
  * the reply is written later and perhaps on another thread.
  */
 @ApiStatus.Internal
-public final class DictObject extends Nestable<DictFact> implements SharedDict<Value, Value>, KeyedState {
+public final class DictObject extends Nestable<DictFact> implements SharedDict<Value, Value>, KeyedState, Mergeable {
   /** The most entries. */
   static final int MAX_ENTRIES = 10_000_000;
   /** The most characters of a key in an error's message. */
@@ -540,6 +542,14 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   @Override
   protected Stream<DictFact> snapshot() {
     return state.snapshot();
+  }
+
+  /** The younger dict's values were set after the split, so they replace those of this one. */
+  @Override
+  public Stream<Runnable> unionWith(SharedObject<?> younger) {
+    DictObject other = (DictObject) younger;
+    return other.entries.from(other.entries.after(-1, 0)).mapToObj(at -> () -> commit(DictFact.stored(
+        other.entries.key(at), other.entries.value(at), other.lives.restoredLeftMs(other.entries.key(at)))));
   }
 
   @Override

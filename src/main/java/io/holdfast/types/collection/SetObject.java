@@ -3,6 +3,8 @@ package io.holdfast.types.collection;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.object.Mergeable;
+import io.holdfast.object.SharedObject;
 import io.holdfast.types.SharedSet;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.value.DictValue;
@@ -25,7 +27,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** A set. Its operations return copies, because the reply is written later and perhaps on another thread. */
 @ApiStatus.Internal
-public final class SetObject extends Nestable<SetObject.SetFact> implements SharedSet<Value> {
+public final class SetObject extends Nestable<SetObject.SetFact> implements SharedSet<Value>, Mergeable {
   /** The most members. */
   static final int MAX_MEMBERS = 10_000_000;
 
@@ -442,6 +444,15 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   @Override
   protected Stream<SetFact> snapshot() {
     return entries.from(entries.after(-1, 0)).mapToObj(entries::key).map(Added::new);
+  }
+
+  @Override
+  public Stream<Runnable> unionWith(SharedObject<?> younger) {
+    return ((SetObject) younger).snapshot().map(Added.class::cast).map(added -> () -> {
+      if (!has(added.member())) {
+        commit(added);
+      }
+    });
   }
 
   @Override

@@ -84,6 +84,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private final Map<String, List<ObjectCall>> unclaimed = new HashMap<>(); // by session: for its next answers
   private long over; // calls that were answered or given up
   private HandOut latest; // what the last take was given
+  private boolean isMoving; // to another node, which could not take the answers of calls that begin here
 
   /** What one take is given, as long as it may be refused. */
   private record HandOut(WorkerThread thread, List<PendingTask> tasks, List<WorkerTask<Value>> news) {
@@ -302,7 +303,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     return most == 0
         ? worker.listeners().enterOr(wait, () -> worker.hasNews(thread), List::of,
             () -> handOut(worker, thread, session, 0))
-        : thread.takers().enterOr(wait, () -> worker.hasNews(thread) || tasks.next(worker, thread) != null, List::of,
+        : thread.takers().enterOr(wait, () -> worker.hasNews(thread) || next(worker, thread) != null, List::of,
             () -> handOut(worker, thread, session, most == 1 ? 1 : shareOf(worker, most)));
   }
 
@@ -414,11 +415,27 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   }
 
   private PendingTask nextFor(PoolWorker worker, WorkerThread thread) {
-    PendingTask next = tasks.next(worker, thread);
+    PendingTask next = next(worker, thread);
     while (next != null && withdrawIfHeldBack(next)) {
-      next = tasks.next(worker, thread);
+      next = next(worker, thread);
     }
     return next;
+  }
+
+  private PendingTask next(PoolWorker worker, WorkerThread thread) {
+    return isMoving ? null : tasks.next(worker, thread);
+  }
+
+  @Override
+  protected boolean windsDown(boolean moves) {
+    isMoving = moves;
+    if (!moves) {
+      inLaterTurn(() -> {
+        workers.wakeAll();
+        return null;
+      });
+    }
+    return tasks.taken() == 0;
   }
 
   /** Returns a waiting attempt to the host of its actor, if it can no longer begin. That costs the task nothing. */

@@ -115,6 +115,13 @@ final class QueueDelays extends TimedState implements KeptTimes {
     return find(arrival).untilMs - nowMs();
   }
 
+  /** For a queue that was restored and does not serve: at least 1 ms, or 0 if the item is not delayed. */
+  long restoredLeftMs(long arrival) {
+    Delay delay = find(arrival);
+    return delay == null ? 0 : delay.date == undated ? delay.untilMs
+        : Math.max(1, KeptTimes.leftMs(delay.untilMs, delay.date.wallMs, object.wallClockMs()));
+  }
+
   /** By arrival. May need the disk, from which it reads at once as many as take so much heap. */
   Stream<HeldBack> after(long arrival, int most, long heapBytes) {
     List<Delay> later = first(byArrival.tailSet(new Delay(arrival, null), false), most).toList();
@@ -275,17 +282,29 @@ final class QueueDelays extends TimedState implements KeptTimes {
   }
 
   @Override
+  public void dateEach(long wallMs) {
+    long nowMs = nowMs();
+    for (Delay delay : byArrival) {
+      date(delay, wallMs - (read(delay).delayMs() - (delay.untilMs - nowMs)));
+    }
+  }
+
+  @Override
   public void date(KeyDate date) {
     Delay delay = find(JavaValues.toJava(date.key(), Long.class));
     if (delay != null) {
-      if (latestDate.wallMs != date.wallMs()) {
-        latestDate = new DelayDate();
-        latestDate.wallMs = date.wallMs();
-      }
-      delay.date.delays--;
-      delay.date = latestDate;
+      date(delay, date.wallMs());
       delay.number = ++latest; // of those that end at the same time, it is the last one so far
     }
+  }
+
+  private void date(Delay delay, long wallMs) {
+    if (latestDate.wallMs != wallMs) {
+      latestDate = new DelayDate();
+      latestDate.wallMs = wallMs;
+    }
+    delay.date.delays--;
+    delay.date = latestDate;
   }
 
   /** In the order in which they were set. */

@@ -8,6 +8,7 @@ import io.holdfast.model.marks.Changeable;
 import io.holdfast.object.FactPage;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.Mergeable;
 import io.holdfast.object.OwnNumbers;
 import io.holdfast.object.PagedObject;
 import io.holdfast.object.Pager;
@@ -39,7 +40,8 @@ import org.jetbrains.annotations.ApiStatus;
  * What concerns the whole queue is decided here.
  */
 @ApiStatus.Internal
-public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject, OwnNumbers {
+public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject, OwnNumbers,
+    Mergeable {
   private static final int MOST_DEAD_LETTERS = 1_000_000;
 
   int maxsize;
@@ -458,6 +460,11 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   @Override
   protected Stream<QueueFact> snapshot() {
     return state.snapshot(state.items.inOrder()).map(QueueFact.class::cast);
+  }
+
+  @Override
+  public Stream<Runnable> unionWith(SharedObject<?> younger) {
+    return new QueueUnion(this, state, ((QueueObject) younger).state).steps();
   }
 
   @Override

@@ -615,6 +615,12 @@ final class QueueState {
         .flatMap(part -> part);
   }
 
+  /** The counters after an item has come as a dead letter. */
+  Counted countedWithDeadLetter() {
+    return new Counted(counted.arrivals() + 1, counted.deliveries(), counted.finished() + 1, counted.deaths() + 1,
+        counted.dropped());
+  }
+
   /** The counters if new jobs, deliveries and dead letters get ids above this. As many items as now are unfinished. */
   Counted countedFrom(long floor) {
     long skipped = Math.max(0, floor - counted.arrivals());

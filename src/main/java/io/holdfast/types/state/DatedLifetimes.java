@@ -75,6 +75,12 @@ final class DatedLifetimes<K> extends Lifetimes<K> implements KeptTimes {
   }
 
   @Override
+  public void dateEach(long wallMs) {
+    long nowMs = nowMs();
+    all().forEach(one -> one.wallMs = wallMs - (one.lastsMs - one.leftMs(nowMs)));
+  }
+
+  @Override
   public void date(KeyDate date) {
     Lifetime<K> one = get(JavaValues.toJava(date.key(), keys));
     if (one != null) {

@@ -163,6 +163,13 @@ public class Lifetimes<K> extends TimedState {
     return Optional.ofNullable(get(key)).map(one -> one.leftMs(nowMs()));
   }
 
+  /** For an object that was restored and does not serve: at least 1 ms, or 0 if it does not end by itself. */
+  public long restoredLeftMs(K key) {
+    Lifetime<K> one = get(key);
+    return one == null ? 0 : one.wallMs == NO_DATE ? one.lastsMs
+        : Math.max(1, KeptTimes.leftMs(one.lastsMs, one.wallMs, object.wallClockMs()));
+  }
+
   @Override
   protected long nextEndMs() {
     return byEnd == null || byEnd.isEmpty() ? NEVER : byEnd.first().untilMs;

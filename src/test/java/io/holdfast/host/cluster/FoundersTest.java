@@ -18,7 +18,7 @@ class FoundersTest {
     Map<String, Peer> hosts = there.chars().mapToObj(Character::toString).collect(Collectors.toMap(Function.identity(),
         node -> new Peer(true, Character.isUpperCase(node.charAt(0)) ? "" : node, "", 0, "", false, expected,
             node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(),
-            Map.of())));
+            Map.of(), Peer.HostPhase.SERVING)));
     List<Seed> seeds = listed.chars().mapToObj(Character::toString)
         .map(node -> new Seed(node + ":1", there.contains(node) ? node : "")).toList();
     return new Founders(there.substring(0, 1), hosts, seeds, expected);

@@ -75,11 +75,18 @@ class MessageTest {
         migration.admit(type, fingerprint) (name, revision, schemas[], storedVersion, downgraders[])
         migration.begin(type, to)
         migration.class(type, onlyAdmitted) (version, downgrades, fingerprint)
+        move.commit(shipment, objects[(name, madeWallMs)], token)
+        move.part(shipment, part(records[], isCut)) [(name, why)]
+        move.sessions(sessions[(id, floor)])
+        name.age(name) (madeWallMs, type)
         name.claim(name)
         name.lose(name)
+        name.moved(names[], from)
         name.needed() []
+        name.own(names[])
         name.release(name)
-        node.goodbye()
+        name.yield(name, node, type)
+        node.goodbye(lastCall)
         node.hello(peer)
         node.leave(term)
         node.next(voter, term)
@@ -88,7 +95,7 @@ class MessageTest {
         overview.classes() []
         overview.end(client, by)
         overview.view()
-        owner(term, cluster) []
+        owner(term, cluster, isLate) []
         owner.decides()
         partition.move(kind, who, voters[])
         pauses.change(name, isPaused) (revision, names[(name, wallMs)])
@@ -104,17 +111,17 @@ class MessageTest {
         session.displaced(id)
         session.end(id, floor)
         session.ended(id, floor)
-        session.enlist(ids[]) (ended[], away[])
+        session.enlist(ids[]) (ended[], away[], floors[])
         session.find(id) SESSION
         session.floors(floors[(id, floor)])
         session.hint(ids[])
+        session.inherit(sessions[SESSION], floors[(id, floor)], ended[(id, floor)])
         session.last(id, floor)
         session.open(sessions[SESSION], areNew)
         session.presence(id, isAway)
         session.settle(id, operation, calls[])
         session.settle-here(id, operation, calls[])
         session.settle-in(id, operation, calls[])
-        standing.state(name, version, state)
         tasks.pace(all[(step, key, amount, ageMs, throttledMs, rate(limit, perMs))]) [(slots, waitMs, refusedForMs)]
         tasks.throttled(group)
         """.replace("CLIENT", "(name, language, address, oneTask)")
