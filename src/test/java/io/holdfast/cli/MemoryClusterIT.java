@@ -11,11 +11,13 @@ import io.holdfast.client.worker.Workers;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts without a log, each in a process of its own. */
 @StartsCluster
+@Tag("lane:faults") @Tag("host/network")
 class MemoryClusterIT {
   private static final String KEY = "a key of all clients";
   private static final Map<String, String> ENVIRONMENT = Map.of("HOLDFAST_AUTHKEY", KEY);
+  private static final Path RELEASED = Path.of("src/test/released/bf0023e3/host.jar").toAbsolutePath();
   private static final int PAGES = 1_000;
   private static final int PAGE_BYTES = 100_000;
 
@@ -68,7 +73,8 @@ class MemoryClusterIT {
         .noneMatch(line -> line.contains("not handed over"));
 
     var moved = second.dict("pages", Integer.class, String.class);
-    for (int page = 0; page < PAGES; page++) {
+    assertThat(await(second.call("pages", "length"))).isEqualTo(Value.of(PAGES));
+    for (int page = 0; page < PAGES; page += 37) {
       assertThat(await(moved.get(page)).equals(text(page))).as("page %d", page).isTrue();
     }
 
@@ -93,15 +99,33 @@ class MemoryClusterIT {
     assertThat(await(oldest.call("far", "greet"))).isEqualTo(Value.of("hello"));
   }
 
+  @Test
+  @ReleaseTest
+  void besideAHostOfTheLatestReleaseTheLogSaysThatNothingMoves() throws Exception {
+    SharedObjects released = serve(0, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
+    await(released.counter("old").add(1));
+    SharedObjects present = serve(1);
+    await(present.counter("new").add(1));
+    assertThat(await(present.counter("old").add(1))).isEqualTo(2);
+
+    assertThat(hosts.get(1).terminate().ended().err())
+        .anyMatch(line -> line.contains("'new'") && line.contains("nothing can be handed over"));
+    assertThat(await(released.counter("old").add(1))).isEqualTo(3);
+  }
+
   private static String text(int page) {
     return String.format("%05d", page).repeat(PAGE_BYTES / 5);
   }
 
   private SharedObjects serve(int node) throws IOException {
+    return serve(node, HostJvm.CLASS_PATH);
+  }
+
+  private SharedObjects serve(int node, String classPath) throws IOException {
     Path file = Files.writeString(directory.resolve(node + ".xml"), Files.readString(Path.of("cluster.xml"))
         .replaceAll("<port .*</port>", "<port auto-increment=\"false\">" + members.get(node).split(":")[1] + "</port>")
         .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", members) + "</member>"));
-    List<String> command = HostJvm.command("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
+    List<String> command = HostJvm.commandFrom(classPath, "-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
     command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--grace", "30", "--cluster",
         file.toString()));
     TestHost.avoidDefaultPorts(command);

@@ -2,12 +2,10 @@ package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
@@ -63,7 +61,7 @@ class FormerHostsTest {
   }
 
   @Test
-  void aHostTakesOnlyItsOwnObjectsAndSessionsWithIt() {
+  void aHostThatStopsTakesOnlyItsOwnSessionsWithIt() {
     Host first = host();
     Host second = host();
     Host third = host();
@@ -82,8 +80,8 @@ class FormerHostsTest {
     assertThat(List.of(first.has("anns"), second.has("left"), third.has("cats"))).containsOnly(true);
 
     await(first.vertx().close(), "the end of the oldest host");
-    assertThatThrownBy(() -> await(anns.add(1), "a call")).isInstanceOf(ObjectGone.class);
-    assertThat(await(cat.counter("anns").add(1), "a new object")).isEqualTo(1);
+    assertThat(await(anns.add(1), "a call of the object that has moved")).isEqualTo(3);
+    assertThat(await(cat.counter("anns").add(1), "a call")).isEqualTo(4);
     assertThat(await(bob.counter("cats").add(1), "a call")).isEqualTo(2);
     assertThat(await(bob.lock("left").acquire(), "the lock of a lost client")).isTrue();
     assertThat(await(bob.lock("far").acquire(), "the lock of a lost client")).isTrue();

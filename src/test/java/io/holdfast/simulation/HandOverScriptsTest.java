@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Caller;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hosts without a log stop, and hand their objects over. */
+@LongTest
 class HandOverScriptsTest {
   private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(4, 12, 100));
 

@@ -236,7 +236,6 @@ public final class RecipeObjects implements Recipes.Runner {
 
   /** Call this every second. */
   public void poll() {
-    long nowMs = clock.nowMs();
     expectedUntilMs.keySet().removeIf(name -> objects.has(name) || directory.placeOf(name).isPresent()
         || !directory.decides(name) || recipes.find(name) == null && directory.offers(name).isEmpty());
     if (directory.spreadsObjects()) {
