@@ -26,6 +26,7 @@ class Watched:
         self._told: List[Callable[[str], None]] = []
         self._watched = threading.RLock()  # a signal handler may interrupt the thread that has it
         self._is_watched = False
+        self._is_unanswered = self._was_unanswered = False  # the question for its end
         self._measure(hold, asked)
 
     def _measure(self, hold: "Hold", asked: float) -> None:
@@ -59,7 +60,10 @@ class Watched:
             self._line.keeper.count(holds=1)
             self._line.on_lost.append(self._session_lost)
             self._line.keeper.on_tick.append(self._look)
-            self._line.start(self.lock._prefix, "lost", '","args":[%d]' % self.token, None, self._answered)
+            self._ask()
+
+    def _ask(self) -> None:
+        self._line.start(self.lock._prefix, "lost", '","args":[%d]' % self.token, None, self._answered)
 
     def _claim_for(self, op: str) -> Any:
         """Once the hold has ended, its name may be that of a later hold, which only its own caller may touch."""
@@ -67,6 +71,9 @@ class Watched:
 
     def _look(self) -> None:
         if self.lost is None:
+            if self._is_unanswered and self._line.away_since is None:
+                self._is_unanswered = False
+                self._ask()
             until = self._tenure.surely_until() if self.lock._is_owned() else math.inf
             if self._line.away_since is not None:
                 until = min(until, self._line.session.surely_until())
@@ -78,10 +85,13 @@ class Watched:
 
     def _answered(self, call: Call) -> None:
         if call.error is None:
-            self._end(str(self._line.session.value(call.body)))
+            how = str(self._line.session.value(call.body))
+            # a lock that was re-created meanwhile says so of every token
+            self._end("dropped" if how == "released" and self._was_unanswered else how)
         elif isinstance(call.error, LookupError):
             self._end("dropped")
-        # else the host does not answer: that is no loss yet, and _look() finds out when it is
+        elif isinstance(call.error, ConnectionError):  # this host or the lock's is away: that is no loss yet
+            self._is_unanswered = self._was_unanswered = True
 
     def _end(self, how: str) -> None:
         with self._watched:

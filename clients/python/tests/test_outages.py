@@ -250,6 +250,23 @@ class OutagesTest(unittest.TestCase):
                 client.result()
 
     @with_both
+    def test_a_holder_is_told_when_its_lock_is_lost_with_its_node(self, is_aio):
+        async def program(m, is_aio):
+            held = await of(m.named("lock").Lock().lease(3600), is_aio)
+            told = queue.SimpleQueue()
+            held.on_lost(told.put)
+            return await asyncio.get_running_loop().run_in_executor(None, told.get, True, LATEST_S) if is_aio \
+                else told.get(timeout=LATEST_S)
+        answers = {"gone": lambda call: call.fail("NoSuchObject"), "re-created": lambda call: call.answer("released")}
+        for case, answer in answers.items():
+            with self.subTest(case), ScriptedHost() as host:
+                client = Client(host, is_aio).run(program)
+                host.next("lease").answer({"token": 7, "lease_ms": 3600000, "waited_ms": 0})
+                host.next("lost").fail("Unknown")
+                answer(host.next("lost"))
+                self.assertEqual("dropped", client.result())
+
+    @with_both
     def test_waiting_calls_go_on_after_a_restart(self, is_aio):
         waits = {"get": lambda m: m.named("q").Queue().get(), "acquire": lambda m: m.named("l").Lock().acquire(),
                  "lease": lambda m: m.named("l").Lock().lease(5), "join": lambda m: m.named("q").Queue().join(),

@@ -35,8 +35,8 @@ final class CallChecks {
     CallTarget target = call.target();
     if (target.incarnation() != CallTarget.ANY && target.incarnation() != live.incarnation) {
       throw HoldfastException.about(live.name, true,
-          new ObjectGone("this reference means an earlier object '" + live.name + "', which was dropped. Get a "
-              + "new reference by name to use the present one"));
+          new ObjectGone("this reference means an earlier object '" + live.name + "', which was dropped, lost "
+              + "with its node or merged. Get a new reference by name to use the present one"));
     }
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw unlessRepeat(call, TurnQueue.passedBeforeItRan(call));
