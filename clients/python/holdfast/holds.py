@@ -26,7 +26,8 @@ class Watched:
         self._told: List[Callable[[str], None]] = []
         self._watched = threading.RLock()  # a signal handler may interrupt the thread that has it
         self._is_watched = False
-        self._is_unanswered = self._was_unanswered = False  # the question for its end
+        self._is_unanswered = False  # the question for its end
+        self._is_doubtful = False  # whether the lock is still the one that has granted it
         self._measure(hold, asked)
 
     def _measure(self, hold: "Hold", asked: float) -> None:
@@ -63,7 +64,9 @@ class Watched:
             self._ask()
 
     def _ask(self) -> None:
-        self._line.start(self.lock._prefix, "lost", '","args":[%d]' % self.token, None, self._answered)
+        """In doubt, it asks without waiting first, so that a later release is not taken for a loss."""
+        rest = '","args":[%d%s]' % (self.token, ",0" if self._is_doubtful else "")
+        self._line.start(self.lock._prefix, "lost", rest, None, self._answered)
 
     def _claim_for(self, op: str) -> Any:
         """Once the hold has ended, its name may be that of a later hold, which only its own caller may touch."""
@@ -85,13 +88,15 @@ class Watched:
 
     def _answered(self, call: Call) -> None:
         if call.error is None:
-            how = str(self._line.session.value(call.body))
-            # a lock that was re-created meanwhile says so of every token
-            self._end("dropped" if how == "released" and self._was_unanswered else how)
+            how = self._line.session.value(call.body)
+            if how is None:  # it is still held
+                self._is_doubtful, self._is_unanswered = False, True
+            else:  # a lock that was re-created meanwhile says "released" of every token
+                self._end("dropped" if how == "released" and self._is_doubtful else str(how))
         elif isinstance(call.error, LookupError):
             self._end("dropped")
         elif isinstance(call.error, ConnectionError):  # this host or the lock's is away: that is no loss yet
-            self._is_unanswered = self._was_unanswered = True
+            self._is_doubtful = self._is_unanswered = True
 
     def _end(self, how: str) -> None:
         with self._watched:

@@ -267,6 +267,27 @@ class OutagesTest(unittest.TestCase):
                 self.assertEqual("dropped", client.result())
 
     @with_both
+    def test_a_hold_that_outlives_an_unanswered_question_can_still_be_released(self, is_aio):
+        async def program(m, is_aio):
+            lock = m.named("lock").Lock()
+            held = await of(lock.lease(3600), is_aio)
+            held.on_lost(told.append)
+            await of(lock.locked(), is_aio)
+            return held.lost
+        told = []
+        with ScriptedHost() as host:
+            client = Client(host, is_aio).run(program)
+            host.next("lease").answer({"token": 7, "lease_ms": 3600000, "waited_ms": 0})
+            host.next("lost").fail("Unknown")
+            locked = host.next("locked")
+            probe = host.next("lost")
+            self.assertEqual([7, 0], probe.body["args"])
+            probe.answer(None)
+            host.next("lost").answer("released")
+            locked.answer(False)
+            self.assertEqual(("released", []), (client.result(), told))
+
+    @with_both
     def test_waiting_calls_go_on_after_a_restart(self, is_aio):
         waits = {"get": lambda m: m.named("q").Queue().get(), "acquire": lambda m: m.named("l").Lock().acquire(),
                  "lease": lambda m: m.named("l").Lock().lease(5), "join": lambda m: m.named("q").Queue().join(),
