@@ -34,7 +34,11 @@ class Replacements {
     };
   }
 
-  /** The program calls this operation. @param {{name: string, op: string}} call */
+  /**
+   * The program calls this operation.
+   *
+   * @param {{name: string, op: string}} call
+   */
   called({ name, op }) {
     if (op === 'drop') this.ends(name);
     else if (op === 'expire_after') this.expires(name);

@@ -304,7 +304,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     run(() -> runtime.move().thaw());
   }
 
-  /** Ends the object, because another node has it now. @param onward gets the calls that have not run */
+  /**
+   * Ends the object, because another node has it now.
+   *
+   * @param onward gets the calls that have not run
+   */
   public Future<Void> endMoved(Consumer<Call> onward) {
     moved = new Moved(new Unavailable("the call did not run: '" + runtime.name() + "' has moved to another node; "
         + "repeat the call"), onward);

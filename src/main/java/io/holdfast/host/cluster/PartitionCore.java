@@ -153,7 +153,11 @@ final class PartitionCore implements PartitionEvents {
         && voters.others().values().stream().anyMatch(said -> said.share().isFull());
   }
 
-  /** Returns the names of the objects that were lost with it. @param more further names that it had */
+  /**
+   * Returns the names of the objects that were lost with it.
+   *
+   * @param more further names that it had
+   */
   Set<String> left(String other, String address, Collection<String> more) {
     if (other.equals(leadership.leader())) {
       leadership.follow(null);

@@ -171,7 +171,7 @@ public final class Moves {
   private void report(Optional<String> obstacle, int actors) {
     Map<String, String> reasons = new TreeMap<>(failures);
     named().forEach(entry -> reasons.putIfAbsent(entry.name,
-        obstacle.or(() -> Optional.ofNullable(whyStays(entry))).orElse("the time was over")));
+        obstacle.or(() -> Optional.ofNullable(whyStays(entry))).orElse(Shipment.OUT_OF_TIME)));
     Map<String, List<String>> byReason = new TreeMap<>();
     reasons.forEach((name, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>()).add(name));
     byReason.forEach((why, names) -> log.warn("not handed over, and lost with this host: {}. The reason: {}",

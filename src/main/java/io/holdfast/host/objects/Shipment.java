@@ -40,6 +40,7 @@ final class Shipment {
   private static final long STEP_MS = 5_000;
   /** So that the sender encodes while the receiver replays. */
   private static final int PARTS_IN_FLIGHT = 16;
+  static final String OUT_OF_TIME = "the time was over; give the stop more with graceMs or --grace";
   /** A node whose answer was lost gets a second attempt. */
   private static final int ATTEMPTS = 2;
 
@@ -47,7 +48,11 @@ final class Shipment {
   record Shipper(LocalObjects objects, Ledgers ledgers, Directory directory, MoveRoutes routes, Scheduler clock) {
   }
 
-  /** What has become of an object. @param why null if it has arrived */
+  /**
+   * What has become of an object.
+   *
+   * @param why null if it has arrived
+   */
   record ShipmentOutcome(String name, String why) {
   }
 
@@ -69,7 +74,11 @@ final class Shipment {
     this.endMs = endMs;
   }
 
-  /** Never fails. @param entries sorted by name */
+  /**
+   * Never fails.
+   *
+   * @param entries sorted by name
+   */
   Future<List<ShipmentOutcome>> send(List<LocalObject> entries) {
     entries.forEach(entry -> entry.isMoving = true);
     Promise<Void> allFrozen = Promise.promise();
@@ -78,7 +87,7 @@ final class Shipment {
       frozen.forEach((name, stays) -> {
         stays.entry.verticle.thaw();
         outcomes.add(new ShipmentOutcome(name, failures.getOrDefault(name,
-            isOver() ? "the time was over" : "no other node could take it")));
+            isOver() ? OUT_OF_TIME : "no other node could take it")));
       });
       entries.forEach(entry -> entry.isMoving = false);
       return Future.succeededFuture(outcomes);
@@ -162,7 +171,7 @@ final class Shipment {
 
   private <A> Future<A> within(long ms, Future<A> answer) {
     return node.clock.atMost(ms, answer).compose(over -> answer.isComplete() ? answer
-        : Future.failedFuture(new Unknown(isOver() ? "the time was over" : "it did not answer")));
+        : Future.failedFuture(new Unknown(isOver() ? OUT_OF_TIME : "it did not answer")));
   }
 
   private Future<Void> commit(String to, long number, List<LocalObject> entries) {
