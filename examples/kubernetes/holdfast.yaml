@@ -111,7 +111,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.8.0
+          image: holdfast:0.9.0
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json
@@ -215,7 +215,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: backup
-          image: holdfast:0.8.0
+          image: holdfast:0.9.0
           args:
             - backup
             - run
