@@ -17,9 +17,9 @@ import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,9 +103,8 @@ public final class SharedVerticle implements Deployable {
 
   private static SharedVerticle standing(String name, Class<?> type, Supplier<?> factory, boolean storesFields,
       String[] exposed) {
-    return new SharedVerticle(CallRules.DEFAULT, new Recipe(Objects.requireNonNull(name, "name"),
-        Objects.requireNonNull(type, "type"), Objects.requireNonNull(factory, "factory"), storesFields,
-        with(Set.of(), exposed), Set.of(), Set.of(), Set.of(), null));
+    return new SharedVerticle(CallRules.DEFAULT,
+        new Recipe(name, type, factory, storesFields).withExposed(with(Set.of(), exposed)));
   }
 
   /**
@@ -117,8 +116,7 @@ public final class SharedVerticle implements Deployable {
   public SharedVerticle reading(String... methods) {
     Recipe own = recipe().orElseThrow(() -> new IllegalStateException("reading() is for durable objects and "
         + "singletons; mark the methods @Operation(reads = true) instead"));
-    return new SharedVerticle(rules, new Recipe(name, own.type(), own.factory(), own.storesFields(), own.exposed(),
-        with(own.reading(), methods), own.without(), remote, typed));
+    return new SharedVerticle(rules, own.withReading(with(own.reading(), methods)));
   }
 
   /**
@@ -130,8 +128,24 @@ public final class SharedVerticle implements Deployable {
   public SharedVerticle without(String... fields) {
     Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
         + "durable objects, because no others store their fields; leave it out"));
-    return new SharedVerticle(rules, new Recipe(name, own.type(), own.factory(), true, own.exposed(), own.reading(),
-        with(own.without(), fields), remote, typed));
+    return new SharedVerticle(rules, own.withWithout(with(own.without(), fields)));
+  }
+
+  /**
+   * Returns a durable object or singleton that runs this hook on each new instance, when that has its stored state and
+   * before its first call. Start timers and rebuild transient fields there:
+   * {@code durable("auctions", Auctions.class, factory).afterRestore(Auctions.class, Auctions::startTimers)}.
+   *
+   * <p>The hook also runs for a new object, but never in {@code holdfast preflight}. It runs where the methods run, and
+   * what it changes is stored. If it throws, the same happens as if the factory had thrown. Several hooks run in order.
+   *
+   * @param type the class of the instance, or a supertype. Otherwise the deployment fails
+   * @throws IllegalStateException for any other kind of object
+   */
+  public <T> SharedVerticle afterRestore(Class<T> type, Consumer<? super T> hook) {
+    Recipe own = recipe().orElseThrow(() -> new IllegalStateException("afterRestore() is for durable objects and "
+        + "singletons; run the code before you deploy the instance"));
+    return new SharedVerticle(rules, own.withHook(type, hook));
   }
 
   /**
@@ -205,8 +219,7 @@ public final class SharedVerticle implements Deployable {
 
   private SharedVerticle changed(Set<Class<?>> newRemote, JavaType newTyped, CallRules newRules) {
     return recipe == null ? new SharedVerticle(name, newRemote, newTyped, newRules, deployment)
-        : new SharedVerticle(newRules, new Recipe(name, recipe.type(), recipe.factory(), recipe.storesFields(),
-            recipe.exposed(), recipe.reading(), recipe.without(), newRemote, newTyped));
+        : new SharedVerticle(newRules, recipe.withRemote(newRemote).withTyped(newTyped));
   }
 
   private static <T> Set<T> with(Set<T> names, T[] more) {

@@ -241,6 +241,14 @@ class PreflightObjectsTest {
     assertThat(fired).isEmpty();
   }
 
+  @Test
+  void aHookNeverRuns() throws Exception {
+    List<Employee> hooked = new CopyOnWriteArrayList<>();
+
+    succeeded(preflight(vertx -> List.of(BOB.afterRestore(Employee.class, hooked::add))));
+    assertThat(hooked).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"one", "array"})
   void theFactoryMayReturnOneObjectOrAnArray(String method) throws Exception {

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -160,6 +161,45 @@ class DurableObjectTest {
     assertThat(failureOf(objects.call("bob", "badge"))).isInstanceOf(NoSuchOperation.class);
     assertThat(await(objects.describe("bob")).entries()).containsAllEntriesOf(DictValue.of("deployed_as", "durable",
         "node", host.nodeId(), "not_stored", List.of("calls", "salary"), "options", DictValue.of()).entries());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+  void hooksRunInOrderAfterEachRestoreAndTheirChangesAreStored(ThreadingModel model) {
+    restart();
+    List<String> seen = new CopyOnWriteArrayList<>();
+    String id = await(vertx.deployVerticle(BOB.reading("calls").afterRestore(Employee.class, bob -> bob.raise(5))
+        .afterRestore(Employee.class, bob -> seen.add(bob.salary + " " + Vertx.currentContext().threadingModel())),
+        new DeploymentOptions().setThreadingModel(model)));
+    assertThat(call("calls")).isEqualTo(Value.of(1));
+    restart();
+    assertThat(call("calls")).isEqualTo(Value.of(1));
+    assertThat(seen).containsExactly("1005 " + model, "1010 " + model);
+    await(vertx.undeploy(id));
+    deploy(BOB);
+    assertThat(call("raise", 0)).isEqualTo(Value.of(1010));
+  }
+
+  @Test
+  void aHookThatThrowsIsLikeAFactoryThatThrows() {
+    restart();
+    SharedVerticle failing = BOB.afterRestore(Employee.class, Employee::fail);
+    assertThat(failureOf(vertx.deployVerticle(failing))).hasMessageContaining("its afterRestore hook has thrown");
+    assertThat(failureOf(vertx.deployVerticle(BOB.afterRestore(Tally.class, Tally::add))))
+        .hasMessageContaining("give afterRestore that class");
+    until("the name is free", () -> !host.has("bob"));
+    await(vertx.undeploy(deploy(BOB)));
+    assertThat(failureOf(vertx.deployVerticle(failing))).hasMessageContaining("half done");
+    deploy(BOB);
+    assertThat(call("raise", 0)).isEqualTo(Value.of(1000));
+  }
+
+  @Test
+  void aSingletonHasHooksToo() {
+    restart();
+    deploy(SharedVerticle.singleton("bob", Employee.class, Employee::new).afterRestore(Employee.class,
+        bob -> bob.raise(5)));
+    assertThat(call("raise", 0)).isEqualTo(Value.of(1005));
   }
 
   @Test

@@ -44,8 +44,17 @@ final class FormState extends InstanceState {
 
   @Override
   DictValue changed() {
+    return read(isConverted);
+  }
+
+  @Override
+  DictValue changedWithoutCall() {
+    return read(false);
+  }
+
+  private DictValue read(boolean evenIfSame) {
     Written state = form.writeOf(instance, known);
-    if (state.isSameAs(known) && !isConverted) {
+    if (state.isSameAs(known) && !evenIfSame) {
       return null;
     }
     known = form.requireStorable(state);

@@ -43,6 +43,11 @@ abstract sealed class InstanceState permits FormState, FieldState {
   /** Returns null if the state is the last one. Throws {@link HoldfastException} if it cannot be stored. */
   abstract DictValue changed();
 
+  /** As {@link #changed}, when no call has run that may write. */
+  DictValue changedWithoutCall() {
+    return changed();
+  }
+
   /** Gives the instance its last state again. Returns why that has failed, or null. */
   abstract HoldfastException putBack(HoldfastException unstored);
 

@@ -6,23 +6,36 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.value.DictValue;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * What a program says about an object that any of its nodes may run.
- *
- * @param storesFields true for a durable object, false for a singleton. A state form is stored in both cases
- * @param exposed the Java names of the methods to expose; empty for all
- * @param reading the Java names of the methods that change nothing
- * @param without the fields that are not stored
- * @param remote further interfaces that travel by reference
- * @param typed the class or a supertype, with its type arguments; null for none
+ * What a program says about an object that any of its nodes may run. Immutable: each option returns a changed copy, so
+ * a new option needs only a field and its two methods.
  */
 @ApiStatus.Internal
-public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean storesFields, Set<String> exposed,
-    Set<String> reading, Set<String> without, Set<Class<?>> remote, JavaType typed) {
+public final class Recipe implements Cloneable {
+  private final String name;
+  private final Class<?> type;
+  private final Supplier<?> factory;
+  private final boolean storesFields;
+  private Set<String> exposed = Set.of();
+  private Set<String> reading = Set.of();
+  private Set<String> without = Set.of();
+  private Set<Class<?>> remote = Set.of();
+  private JavaType typed;
+  private List<Hook<?>> hooks = List.of();
+
+  private record Hook<T>(Class<T> type, Consumer<? super T> code) {
+    void runOn(Object instance) {
+      code.accept(type.cast(instance));
+    }
+  }
 
   /**
    * What a class makes of a stored state.
@@ -32,6 +45,99 @@ public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean st
    */
   public record Trial(DictValue state, Set<String> unknown) {
   }
+
+  /** @param storesFields true for a durable object, false for a singleton. A state form is stored in both cases */
+  public Recipe(String name, Class<?> type, Supplier<?> factory, boolean storesFields) {
+    this.name = Objects.requireNonNull(name, "name");
+    this.type = Objects.requireNonNull(type, "type");
+    this.factory = Objects.requireNonNull(factory, "factory");
+    this.storesFields = storesFields;
+  }
+
+  // ---------------------------------------------------------------- options
+
+  private Recipe with(Consumer<Recipe> change) {
+    try {
+      Recipe copy = (Recipe) clone();
+      change.accept(copy);
+      return copy;
+    } catch (CloneNotSupportedException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public Class<?> type() {
+    return type;
+  }
+
+  public Supplier<?> factory() {
+    return factory;
+  }
+
+  public boolean storesFields() {
+    return storesFields;
+  }
+
+  /** The Java names of the methods to expose; empty for all. */
+  public Set<String> exposed() {
+    return exposed;
+  }
+
+  public Recipe withExposed(Set<String> methods) {
+    return with(copy -> copy.exposed = methods);
+  }
+
+  /** The Java names of the methods that change nothing. */
+  public Set<String> reading() {
+    return reading;
+  }
+
+  public Recipe withReading(Set<String> methods) {
+    return with(copy -> copy.reading = methods);
+  }
+
+  /** The fields that are not stored. */
+  public Set<String> without() {
+    return without;
+  }
+
+  public Recipe withWithout(Set<String> fields) {
+    return with(copy -> copy.without = fields);
+  }
+
+  /** Further interfaces that travel by reference. */
+  public Set<Class<?>> remote() {
+    return remote;
+  }
+
+  public Recipe withRemote(Set<Class<?>> interfaces) {
+    return with(copy -> copy.remote = interfaces);
+  }
+
+  /** The class or a supertype, with its type arguments; null for none. */
+  public JavaType typed() {
+    return typed;
+  }
+
+  public Recipe withTyped(JavaType generic) {
+    return with(copy -> copy.typed = generic);
+  }
+
+  public boolean hasHooks() {
+    return !hooks.isEmpty();
+  }
+
+  /** Adds a hook behind the earlier ones. */
+  public <T> Recipe withHook(Class<T> its, Consumer<? super T> code) {
+    Hook<T> added = new Hook<>(Objects.requireNonNull(its, "type"), Objects.requireNonNull(code, "hook"));
+    return with(copy -> copy.hooks = Stream.<Hook<?>>concat(hooks.stream(), Stream.of(added)).toList());
+  }
+
+  // ---------------------------------------------------------------- instances
 
   public boolean hasState() {
     return storesFields || hasForm();
@@ -52,15 +158,35 @@ public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean st
     try {
       instance = factory.get();
     } catch (Exception | Error e) { // Future.await throws checked exceptions, too
-      Failed failed = new Failed(e.getClass().getName(), "its factory has thrown " + e);
-      failed.addSuppressed(e);
-      throw failed;
+      throw thrownBy("factory", e);
     }
     if (!type.isInstance(instance)) {
       throw new Failed("TypeError", "its factory has returned " + (instance == null ? "null"
           : "a " + instance.getClass().getName()) + "; let it return a new " + type.getName());
     }
+    for (Hook<?> hook : hooks) {
+      if (!hook.type.isInstance(instance)) {
+        PlainObject.close(name, instance);
+        throw new Failed("TypeError", "its afterRestore hook takes a " + hook.type.getName() + ", but its factory has "
+            + "returned a " + instance.getClass().getName() + "; give afterRestore that class");
+      }
+    }
     return instance;
+  }
+
+  /** Runs the {@code afterRestore} hooks on an instance that has its state. Throws {@link Failed} if one fails. */
+  public void runHooks(Object instance) {
+    try {
+      hooks.forEach(hook -> hook.runOn(instance));
+    } catch (Exception | Error e) {
+      throw thrownBy("afterRestore hook", e);
+    }
+  }
+
+  private static Failed thrownBy(String code, Throwable thrown) {
+    Failed failed = new Failed(thrown.getClass().getName(), "its " + code + " has thrown " + thrown);
+    failed.addSuppressed(thrown);
+    return failed;
   }
 
   /** Returns null for a singleton without a state form. Throws {@link HoldfastException} if it cannot be stored. */
@@ -76,7 +202,8 @@ public record Recipe(String name, Class<?> type, Supplier<?> factory, boolean st
   }
 
   /**
-   * Makes an instance on this thread, gives it a stored state, and closes it. Runs none of its operations.
+   * Makes an instance on this thread, gives it a stored state, and closes it. Runs none of its operations, and no
+   * hook, because a hook would act on real data: it may send what is overdue.
    *
    * @param stored null for an object that has no state yet
    * @throws HoldfastException if a host could not run the object

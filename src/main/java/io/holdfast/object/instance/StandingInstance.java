@@ -157,16 +157,21 @@ public final class StandingInstance extends DescribedInstance {
 
   /** On the context of its methods, so that its timers and clients end with it. */
   private static Made make(Life own, StateBecame stored) {
-    own.instance = own.deployed.recipe.newInstance();
-    InstanceState state = own.deployed.recipe.stateOf(own.instance);
+    Recipe recipe = own.deployed.recipe;
+    own.instance = recipe.newInstance();
+    InstanceState state = recipe.stateOf(own.instance);
     if (state == null) {
+      recipe.runHooks(own.instance);
       return new Made(null, null);
     } else if (own.deployed.rules.isReentrant()) {
       throw new BadArguments(CallRules.NOT_WITH_STATE);
     }
     state.scope = own.references.scopeOfState();
-    return new Made(state,
-        state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state())));
+    DictValue restored =
+        state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state()));
+    recipe.runHooks(own.instance);
+    DictValue hooked = recipe.hasHooks() ? state.scope.apply(state::changedWithoutCall) : null;
+    return new Made(state, hooked != null ? hooked : restored);
   }
 
   private void made(Life own, AsyncResult<Made> made) {
