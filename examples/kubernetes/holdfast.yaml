@@ -98,6 +98,7 @@ spec:
       labels:
         app: holdfast
     spec:
+      terminationGracePeriodSeconds: 70 # above the longest stop: 62 s, or --grace plus 10 s
       affinity: # needs three machines. To try this on fewer, remove it: then one machine may take the quorum with it
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:

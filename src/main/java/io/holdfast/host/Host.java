@@ -12,6 +12,7 @@ import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.cluster.LocalParts;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.StopTime;
 import io.holdfast.host.monitor.CallRates;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.monitor.HeapGuard;
@@ -123,6 +124,8 @@ public final class Host implements Shareable {
   private static final int FULL_PERCENT = 90;
   /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
   private static final long LONGEST_HAND_OVER_MS = 10_000;
+  /** A singleton that is slow to leave must not use up the time of the other objects. */
+  private static final long RESERVE_FOR_MOVES_MS = 2_000;
 
   /** Drops objects when the host is short of memory. */
   public interface Relief {
@@ -157,6 +160,7 @@ public final class Host implements Shareable {
   private final HostCertificates certificates;
   private final Router router;
   private final Scheduler clock;
+  private final StopTime stopTime;
   private final HeapGuard heap;
   private final FrameMemory frameMemory;
   private final ObjectsAddress address;
@@ -180,6 +184,7 @@ public final class Host implements Shareable {
     this.options = options;
     journal = options.getJournal();
     clock = platform.clock();
+    stopTime = new StopTime(clock);
     references = new HostReferences(this, platform::newId);
     Parts parts = new Parts(platform);
     directory = platform.network().<Directory>map(network -> new ClusterDirectory(network.nodeId(),
@@ -251,7 +256,8 @@ public final class Host implements Shareable {
     ofVerticles = new VerticleObjects(vertx, router, objects);
     lostObjects = new LostObjects(inUse.losses(), clock, metrics::lostWith);
     moves = directory instanceof ClusterDirectory cluster
-        ? new Moves(objects, types, ledgers, cluster, cluster.moveRoutes(), clock, ofVerticles::replaced) : null;
+        ? new Moves(objects, types, ledgers, cluster, cluster.moveRoutes(), clock, stopTime, ofVerticles::replaced)
+        : null;
     idleChore = dropIdleRegularly();
     chores = List.of(clock.every(Ledgers.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
         clock.every(History.SAMPLE_EVERY_MS, overview::sample), () -> idleChore.stop());
@@ -1022,15 +1028,17 @@ public final class Host implements Shareable {
   /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */
   @ApiStatus.Internal
   public Future<Void> handOverInTime() {
+    stopTime.begin(StopTime.USUAL_MS, false);
     Optional.ofNullable(moves).ifPresent(Moves::refuseArrivals);
     return router.isClosed() ? Future.succeededFuture()
-        : clock.atMost(LONGEST_HAND_OVER_MS, Future.join(recipeObjects.leave(), handOver()));
+        : clock.atMost(LONGEST_HAND_OVER_MS, Future.join(stopTime.await(recipeObjects.leave(), RESERVE_FOR_MOVES_MS),
+            handOver()));
   }
 
-  /** Prepares a {@link #stop}: objects that have not moved to other hosts by then are reported as lost. */
+  /** How long a {@link #stop} may take. Objects that have not moved to other hosts by then are reported as lost. */
   @ApiStatus.Internal
-  public void limitHandOver(Duration fromNow) {
-    Optional.ofNullable(moves).ifPresent(leaving -> leaving.leaveWithin(fromNow.toMillis()));
+  public StopTime stopTime() {
+    return stopTime;
   }
 
   /** Leaves it to the caller to stop this host when Vert.x closes, so that its listeners can stop first. */

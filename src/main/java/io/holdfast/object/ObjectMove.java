@@ -29,6 +29,11 @@ final class ObjectMove {
     this.state = state;
   }
 
+  /** About how many bytes would travel. */
+  long weigh() {
+    return HeapEstimate.ofState(live);
+  }
+
   /** Gives the state in which it is frozen. Fails if it has ended, or if its running call does not finish. */
   Future<Captured> freeze() {
     Promise<Captured> frozen = Promise.promise();

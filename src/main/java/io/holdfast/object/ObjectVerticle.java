@@ -295,6 +295,12 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     });
   }
 
+  /** See {@link ObjectMove#weigh}. Callable from any thread. */
+  @ApiStatus.Internal
+  public Future<Long> weigh() {
+    return ask(() -> Future.succeededFuture(runtime.move().weigh()));
+  }
+
   /** See {@link ObjectMove#freeze}. Callable from any thread, as are the next three. */
   public Future<Replica.Captured> freeze() {
     return ask(() -> runtime.move().freeze());

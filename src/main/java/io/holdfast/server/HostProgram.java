@@ -1,6 +1,7 @@
 package io.holdfast.server;
 
 import io.holdfast.host.Host;
+import io.holdfast.host.link.StopTime;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
@@ -37,8 +38,8 @@ public interface HostProgram {
   /** Reports that the host is ready and has all classes of its cluster. May block. */
   void ready(JsonObject addresses);
 
-  /** From the request to stop until objects in memory have moved to other hosts. A grace that was given is added. */
-  default Duration longestHandOver() {
-    return Duration.ofSeconds(20);
+  /** From the request to stop until the host has handed over. A given grace is added; otherwise progress adds time. */
+  default Duration usualHandOver() {
+    return Duration.ofMillis(StopTime.USUAL_MS);
   }
 }

@@ -274,8 +274,9 @@ public final class Server {
       if (!started.future().isComplete()) {
         begun.future().onSuccess(Host::stop); // it might wait for its cluster for ever
       } else if (started.future().succeeded()) {
-        host.limitHandOver(program.longestHandOver()
-            .plusMillis(settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0));
+        boolean isFixed = settings.isGiven(Setting.GRACE);
+        host.stopTime().begin(program.usualHandOver().toMillis() + (isFixed ? settings.whole(Setting.GRACE) : 0),
+            isFixed);
       }
       here(started.future()).transform(settled -> closeAll())
           .onFailure(problem -> LogLevels.logger("Server").warn("the stop was not clean", problem))

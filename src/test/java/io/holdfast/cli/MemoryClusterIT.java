@@ -37,6 +37,7 @@ class MemoryClusterIT {
   private static final String KEY = "a key of all clients";
   private static final Map<String, String> ENVIRONMENT = Map.of("HOLDFAST_AUTHKEY", KEY);
   private static final Path RELEASED = Path.of("src/test/released/bf0023e3/host.jar").toAbsolutePath();
+  private static final Path FIRST_THAT_MOVES = Path.of("src/test/released/cdba6df2/host.jar").toAbsolutePath();
   private static final int PAGES = 1_000;
   private static final int PAGE_BYTES = 100_000;
 
@@ -113,6 +114,24 @@ class MemoryClusterIT {
     assertThat(await(released.counter("old").add(1))).isEqualTo(3);
   }
 
+  @Test
+  @ReleaseTest
+  void objectsMoveToAndFromAHostOfTheFirstReleaseThatMovesThem() throws Exception {
+    String released = FIRST_THAT_MOVES + File.pathSeparator + HostJvm.CLASS_PATH;
+    SharedObjects first = serve(0, released);
+    await(first.counter("hits").add(1));
+    for (int page = 0; page < 30; page++) {
+      await(first.dict("pages", Integer.class, String.class).set(page, text(page)));
+    }
+    serve(1);
+    hosts.get(0).terminate().ended();
+    SharedObjects last = serve(0, released);
+    hosts.get(1).terminate().ended();
+
+    assertThat(await(last.call("hits", "get"))).isEqualTo(Value.of(1));
+    assertThat(await(last.call("pages", "length"))).isEqualTo(Value.of(30));
+  }
+
   private static String text(int page) {
     return String.format("%05d", page).repeat(PAGE_BYTES / 5);
   }
@@ -126,8 +145,7 @@ class MemoryClusterIT {
         .replaceAll("<port .*</port>", "<port auto-increment=\"false\">" + members.get(node).split(":")[1] + "</port>")
         .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", members) + "</member>"));
     List<String> command = HostJvm.commandFrom(classPath, "-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
-    command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--grace", "30", "--cluster",
-        file.toString()));
+    command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--cluster", file.toString()));
     TestHost.avoidDefaultPorts(command);
     CommandRun host = CommandRun.program(directory, ENVIRONMENT, command);
     hosts.add(host);

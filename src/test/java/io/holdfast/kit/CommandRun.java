@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +56,7 @@ public final class CommandRun implements AutoCloseable {
   /** Stands for SIGTERM in the test's JVM. Other signals need a process. */
   private record StopRequest(CompletableFuture<Void> made) implements Signals {
     @Override
-    public void onStop(Runnable action, long graceMs) {
+    public void onStop(Runnable action, LongSupplier extraMs) {
       onEachStop(action);
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @LongTest
 class HandOverScriptsTest {
   private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(4, 12, 100));
+  private static final List<String> QUEUES = List.of("alerts", "mails", "orders");
 
   static LongStream seeds() {
     return LongStream.range(0, SEEDS).map(Seeds::of);
@@ -225,6 +226,83 @@ class HandOverScriptsTest {
 
       assertThat(String.join("\n", scene.logged("not handed over"))).contains("'prices'", "'bits'");
     });
+  }
+
+  @Test
+  void aSlowStopSendsSmallObjectsFirstAndLastsWhileItMakesProgress() {
+    MemoryScene.run(Seeds.of(0), scene -> {
+      SimulatedClient client = scene.client(1);
+      fillBesideSmallQueues(scene, client, 18);
+      Future<Void> stop = scene.stop(scene.host(0));
+
+      scene.world.run(1_000);
+      QUEUES.forEach(name -> assertThat(scene.placesOf(name)).as(name).containsExactly(scene.host(2)));
+
+      scene.awaitStop(stop);
+      assertThat(scene.call(client, "archive", "length")).isEqualTo(Value.of(18));
+      scene.assertNothingLost();
+    });
+  }
+
+  @Test
+  void anObjectThatIsTooLargeForTheGivenTimeIsLostAlone() {
+    MemoryScene.run(Seeds.of(0), scene -> {
+      SimulatedClient client = scene.client(1);
+      scene.create(0, "value", "a large value");
+      scene.call(client, "a large value", "set", "x".repeat(2_000_000));
+      fillBesideSmallQueues(scene, client, 8);
+      scene.host(0).host().stopTime().begin(6_000, true);
+      Future<Void> stop = scene.stop(scene.host(0));
+
+      scene.world.run(1_000);
+      QUEUES.forEach(name -> assertThat(scene.placesOf(name)).as(name).containsExactly(scene.host(2)));
+
+      scene.awaitStop(stop);
+      assertThat(scene.placesOf("a large value")).hasSize(1);
+      QUEUES.forEach(name -> assertThat(scene.call(client, name, "get")).isEqualTo(Value.of("job")));
+      assertThat(scene.logged("not handed over")).singleElement().asString().contains("'archive'", "--grace");
+    });
+  }
+
+  @Test
+  void aStopThatKeepsMakingProgressEndsAtTheStatedLimit() {
+    MemoryScene.run(Seeds.of(0), scene -> {
+      fillBesideSmallQueues(scene, scene.client(1), 50);
+      long beganMs = scene.world.nowMs();
+      Future<Void> stop = scene.stop(scene.host(0));
+
+      scene.world.until("the stop", 70_000, stop::isComplete);
+
+      assertThat(scene.world.nowMs() - beganMs).isBetween(58_000L, 65_000L);
+      assertThat(scene.logged("not handed over")).singleElement().asString().contains("'archive'", "--grace");
+    });
+  }
+
+  @Test
+  void aPausedHostDelaysOnlyTheFirstOfManyShipments() {
+    MemoryScene.run(Seeds.of(0), scene -> {
+      SimulatedClient client = scene.client(1);
+      for (int list = 0; list < 12; list++) {
+        scene.create(0, "list", "list" + list);
+        scene.call(client, "list" + list, "append", "x".repeat(1_100_000));
+      }
+      scene.host(2).pause(true);
+
+      scene.awaitStop(scene.stop(scene.host(0)));
+
+      IntStream.range(0, 12).forEach(list -> assertThat(scene.placesOf("list" + list)).containsExactly(scene.host(1)));
+    });
+  }
+
+  /** Afterwards, each of the megabytes needs over a second to travel. */
+  private static void fillBesideSmallQueues(MemoryScene scene, SimulatedClient client, int megabytes) {
+    scene.create(0, "dict", "archive");
+    IntStream.range(0, megabytes).forEach(key -> scene.call(client, "archive", "set", key, "x".repeat(1_000_000)));
+    for (String name : QUEUES) {
+      scene.create(0, "queue", name);
+      scene.call(client, name, "put", "job");
+    }
+    scene.cluster.network.usPerByte = 1;
   }
 
   /** Kills the sender or the receiver after each number of messages, until the hand-over is complete before that. */

@@ -34,6 +34,8 @@ final class SimulatedNetwork {
   List<Integer> seeds = List.of();
   /** The programs have made their Vert.x themselves. */
   boolean isPlain;
+  /** How long a wire needs for each byte. */
+  int usPerByte;
   private boolean findsNobody;
   private int losesLongerThan = Integer.MAX_VALUE;
 
@@ -155,6 +157,7 @@ final class SimulatedNetwork {
     private void carry(Plug to, Buffer message) {
       long[] arrivals = lastArrivalUs[host.machine];
       arrivals[to.host.machine] = Math.max(arrivals[to.host.machine], world.nowUs() + world.delayUs(USUAL_DELAY_US));
+      arrivals[to.host.machine] += (long) usPerByte * message.length();
       world.afterUs(arrivals[to.host.machine] - world.nowUs(), () -> to.host.core.execute(() -> {
         if (to.receiver != null) {
           world.steps++;

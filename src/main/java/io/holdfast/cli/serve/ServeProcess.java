@@ -4,6 +4,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.Host;
+import io.holdfast.host.link.StopTime;
 import io.holdfast.server.HostProgram;
 import io.holdfast.server.HostSetup;
 import io.holdfast.server.HostVerticle;
@@ -45,6 +46,7 @@ final class ServeProcess implements HostProgram {
   private final ForcedExit forcedExit;
   private final LogLevels logLevels = new LogLevels();
   private volatile Vertx vertx;
+  private volatile StopTime stopTime; // null until there is a host
 
   /**
    * A process that has not started yet.
@@ -62,7 +64,7 @@ final class ServeProcess implements HostProgram {
 
   /** Of the 10 s, the rest is for naming the objects that have not moved, and for saying goodbye. */
   @Override
-  public Duration longestHandOver() {
+  public Duration usualHandOver() {
     return Duration.ofSeconds(8);
   }
 
@@ -72,8 +74,9 @@ final class ServeProcess implements HostProgram {
     Server server = new Server(this, () -> setup);
     Promise<Void> stopRequested = Promise.promise();
     // The default grace is part of the 10 s within which a host exits.
+    long graceMs = settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0;
     terminal.signals().onStop(stopRequested::tryComplete,
-        settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0);
+        () -> graceMs + (stopTime == null ? 0 : stopTime.extensionMs()));
     terminal.signals().onHangUp(server::reload);
     Promise<Void> served = Promise.promise(); // of no context, because what follows it outlives Vert.x
     openVertx(settings, setup).compose(opened -> {
@@ -129,6 +132,7 @@ final class ServeProcess implements HostProgram {
 
   @Override
   public void starting(Host host) {
+    stopTime = host.stopTime();
     host.replayHeap().afterRefusal(forcedExit);
   }
 

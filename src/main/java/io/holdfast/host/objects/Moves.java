@@ -2,7 +2,7 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Scheduler;
-import io.holdfast.host.objects.Shipment.ShipmentOutcome;
+import io.holdfast.host.link.StopTime;
 import io.holdfast.host.objects.Shipment.Shipper;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.model.Names;
@@ -10,9 +10,8 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.instance.StandIn;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +29,6 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class Moves {
   private static final Logger log = LoggerFactory.getLogger(Moves.class);
-  /** For all objects of a stop. Kubernetes, for one, kills a process after 30 s. */
-  private static final long LONGEST_MS = 20_000;
-  /** For a commit that began in time. */
-  private static final long OVERTIME_MS = 1_000;
-  private static final int OBJECTS_IN_A_SHIPMENT = 1_000;
-  private static final long POLL_MS = 10;
 
   private final Shipper node;
   private final LocalObjects objects;
@@ -44,19 +37,18 @@ public final class Moves {
   private final Scheduler clock;
   private final Arrivals arrivals;
   private final Consumer<String> whenReplaced;
-  private final Map<String, String> failures = new HashMap<>(); // why objects have not left with the stop, by name
-  private int moved;
-  private volatile long givenEndMs; // 0 unless it was set
+  private final StopTime stopTime;
 
   /** @param whenReplaced gets the name of an object that has ended in favour of an older one */
   public Moves(LocalObjects objects, KnownTypes types, Ledgers ledgers, Directory directory, MoveRoutes routes,
-      Scheduler clock, Consumer<String> whenReplaced) {
+      Scheduler clock, StopTime stopTime, Consumer<String> whenReplaced) {
+    this.stopTime = stopTime;
     this.objects = objects;
     this.directory = directory;
     this.routes = routes;
     this.clock = clock;
     this.whenReplaced = whenReplaced;
-    node = new Shipper(objects, ledgers, directory, routes, clock);
+    node = new Shipper(objects, ledgers, directory, routes, clock, new HashSet<>());
     arrivals = new Arrivals(objects, types, ledgers, directory, routes, clock);
   }
 
@@ -70,11 +62,6 @@ public final class Moves {
     arrivals.close();
   }
 
-  /** Sets the time for {@link #leave}, counted from now. On any thread. */
-  public void leaveWithin(long ms) {
-    givenEndMs = clock.nowMs() + ms;
-  }
-
   // ---------------------------------------------------------------- a singleton or durable object
 
   /** Sends an object without an instance to a node that has its recipe. Gives whether it has left. */
@@ -83,10 +70,15 @@ public final class Moves {
     if (entry == null || entry.isMoving || routes.obstacle().isPresent() || receiversOf(entry).isEmpty()) {
       return Future.succeededFuture(entry == null);
     }
-    return new Shipment(node, () -> receiversOf(entry), clock.nowMs() + LONGEST_MS).send(List.of(entry))
+    return new Shipment(node, () -> receiversOf(entry), timeForOne()).send(List.of(entry))
         .onSuccess(outcomes -> outcomes.stream().filter(each -> each.why() != null)
             .forEach(each -> log.warn("'{}' could not be handed over: {}", name, each.why())))
         .map(over -> !objects.has(name));
+  }
+
+  /** Outside a stop, an object gets as much time as it would in one. */
+  private StopTime timeForOne() {
+    return stopTime.hasBegun() ? stopTime : new StopTime(clock).begin(StopTime.USUAL_MS, false);
   }
 
   private List<String> receiversOf(LocalObject entry) {
@@ -102,46 +94,24 @@ public final class Moves {
       return Future.succeededFuture();
     }
     long beganMs = clock.nowMs();
-    long endMs = (givenEndMs == 0 ? beganMs + LONGEST_MS : givenEndMs) - OVERTIME_MS;
     Optional<String> obstacle = routes.obstacle();
+    Evacuation evacuation = new Evacuation(node, stopTime, this::movable, this::receiversOf);
+    if (!movable().isEmpty()) { // the earlier steps of the stop may have used up the time
+      stopTime.progressed();
+    }
     Future<?> sent = obstacle.isPresent() ? Future.succeededFuture()
-        : routes.resign().transform(resigned -> Future.<Void>future(done -> sendRest(endMs, done)));
-    return clock.atMost(Math.max(0, endMs - beganMs) + OVERTIME_MS, sent).onComplete(over -> {
-      if (moved > 0) {
-        log.info("this host has handed {} objects over to other nodes, in {} ms", moved, clock.nowMs() - beganMs);
+        : routes.resign().transform(resigned -> evacuation.run());
+    return stopTime.await(sent, 0).onComplete(over -> {
+      if (evacuation.moved() > 0) {
+        log.info("this host has handed {} objects over to other nodes, in {} ms", evacuation.moved(),
+            clock.nowMs() - beganMs);
       }
-      report(obstacle, actors);
+      report(evacuation.failures(), obstacle, actors);
     });
   }
 
-  /** Objects may have been made, or have arrived, since the last round. */
-  private void sendRest(long endMs, Promise<Void> done) {
-    List<LocalObject> rest = named().filter(entry -> !failures.containsKey(entry.name) && whyStays(entry) == null)
-        .toList();
-    if (rest.isEmpty() || clock.nowMs() >= endMs) {
-      done.complete();
-      return;
-    }
-    List<LocalObject> idle = rest.stream().filter(entry -> !entry.isMoving && entry.verticle != null).toList();
-    List<LocalObject> quick = idle.stream().filter(entry -> !mayBeBusy(entry)).limit(OBJECTS_IN_A_SHIPMENT).toList();
-    Stream<List<LocalObject>> groups = Stream.concat(Stream.of(quick).filter(group -> !group.isEmpty()),
-        idle.stream().filter(Moves::mayBeBusy).limit(OBJECTS_IN_A_SHIPMENT).map(List::of));
-    Future.join(groups.map(group -> new Shipment(node, () -> receiversOf(group.get(0)), endMs).send(group)
-        .onSuccess(outcomes -> outcomes.forEach(this::note))).toList())
-        .onComplete(sent -> clock.after(idle.isEmpty() ? POLL_MS : 0, () -> sendRest(endMs, done)));
-  }
-
-  /** Such an object travels alone, so that no other is frozen while its running call finishes. */
-  private static boolean mayBeBusy(LocalObject entry) {
-    return entry.verticle.runtime().isOfPlainClass() || !entry.verticle.runtime().type().canLast();
-  }
-
-  private void note(ShipmentOutcome outcome) {
-    if (outcome.why() == null) {
-      moved++;
-    } else {
-      failures.put(outcome.name(), outcome.why());
-    }
+  private List<LocalObject> movable() {
+    return named().filter(entry -> whyStays(entry) == null).toList();
   }
 
   private Stream<LocalObject> named() {
@@ -168,7 +138,7 @@ public final class Moves {
     return entry.verticle != null && entry.verticle.runtime().type().model().declaration() == StandIn.class;
   }
 
-  private void report(Optional<String> obstacle, int actors) {
+  private void report(Map<String, String> failures, Optional<String> obstacle, int actors) {
     Map<String, String> reasons = new TreeMap<>(failures);
     named().forEach(entry -> reasons.putIfAbsent(entry.name,
         obstacle.or(() -> Optional.ofNullable(whyStays(entry))).orElse(Shipment.OUT_OF_TIME)));
@@ -206,7 +176,7 @@ public final class Moves {
         return replace(entry, other, address);
       }
       return new Shipment(node, () -> routes.receivers().stream().filter(other::equals).toList(),
-          clock.nowMs() + LONGEST_MS).send(List.of(entry)).compose(outcomes -> {
+          timeForOne()).send(List.of(entry)).compose(outcomes -> {
             if (objects.entry(name) == entry) { // the leader asks again
               return Future.failedFuture(new Unavailable("'" + name + "' could not be merged: "
                   + outcomes.get(0).why()));

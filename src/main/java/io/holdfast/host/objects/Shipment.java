@@ -2,8 +2,8 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.link.StopTime;
 import io.holdfast.host.objects.Arrivals.RefusedObject;
 import io.holdfast.host.objects.Arrivals.RunShipment;
 import io.holdfast.host.objects.Arrivals.ShippedObject;
@@ -36,16 +36,23 @@ import java.util.function.Supplier;
  * receiver may have acknowledged calls, so a second copy would take those back. Runs on the core's thread.
  */
 final class Shipment {
-  /** For the answer to one message. */
+  /** For the next answer of a node, if there is another node to try. */
   private static final long STEP_MS = 5_000;
+  /** The last part of the time is for a commit that began before it. */
+  static final long COMMIT_MS = 1_000;
   /** So that the sender encodes while the receiver replays. */
   private static final int PARTS_IN_FLIGHT = 16;
-  static final String OUT_OF_TIME = "the time was over; give the stop more with graceMs or --grace";
+  static final String OUT_OF_TIME = "the time was over; give the stop a longer time with graceMs or --grace";
   /** A node whose answer was lost gets a second attempt. */
   private static final int ATTEMPTS = 2;
 
-  /** What all shipments of a node use. */
-  record Shipper(LocalObjects objects, Ledgers ledgers, Directory directory, MoveRoutes routes, Scheduler clock) {
+  /**
+   * What all shipments of a node use.
+   *
+   * @param doubtful the nodes that did not take their latest shipment, and are therefore tried last
+   */
+  record Shipper(LocalObjects objects, Ledgers ledgers, Directory directory, MoveRoutes routes, Scheduler clock,
+      Set<String> doubtful) {
   }
 
   /**
@@ -61,17 +68,18 @@ final class Shipment {
 
   private final Shipper node;
   private final Supplier<List<String>> receivers;
-  private final long endMs;
+  private final StopTime time;
+  private final Promise<Void> streamedOnce = Promise.promise();
   private final Map<String, FrozenObject> frozen = new LinkedHashMap<>();
   private final Map<String, String> failures = new HashMap<>(); // the latest, by name
   private final Map<String, Integer> attempts = new HashMap<>(); // by node
   private final List<ShipmentOutcome> outcomes = new ArrayList<>();
 
   /** @param receivers gives the nodes that may take the objects, the best first */
-  Shipment(Shipper node, Supplier<List<String>> receivers, long endMs) {
+  Shipment(Shipper node, Supplier<List<String>> receivers, StopTime time) {
     this.node = node;
     this.receivers = receivers;
-    this.endMs = endMs;
+    this.time = time;
   }
 
   /**
@@ -82,7 +90,9 @@ final class Shipment {
   Future<List<ShipmentOutcome>> send(List<LocalObject> entries) {
     entries.forEach(entry -> entry.isMoving = true);
     Promise<Void> allFrozen = Promise.promise();
-    freeze(entries.iterator(), allFrozen);
+    // An object that is blocked must not keep the others frozen for long.
+    freeze(entries.iterator(), node.clock.nowMs() + (entries.size() > 1 ? Math.min(STEP_MS, leftMs()) : leftMs()),
+        allFrozen);
     return allFrozen.future().compose(ready -> tryNext()).transform(over -> {
       frozen.forEach((name, stays) -> {
         stays.entry.verticle.thaw();
@@ -90,19 +100,25 @@ final class Shipment {
             isOver() ? OUT_OF_TIME : "no other node could take it")));
       });
       entries.forEach(entry -> entry.isMoving = false);
+      streamedOnce.tryComplete();
       return Future.succeededFuture(outcomes);
     });
   }
 
+  /** Completes when a node has the states, or none took them. The commit may still wait for a node that is paused. */
+  Future<Void> streamed() {
+    return streamedOnce.future();
+  }
+
   /** One after the other, in the order in which a batch takes its objects, so that the two cannot deadlock. */
-  private void freeze(Iterator<LocalObject> entries, Promise<Void> done) {
+  private void freeze(Iterator<LocalObject> entries, long endMs, Promise<Void> done) {
     if (!entries.hasNext()) {
       done.complete();
       return;
     }
     LocalObject entry = entries.next();
     Future<Captured> state = entry.made().compose(ObjectVerticle::freeze);
-    node.clock.atMost(endMs - node.clock.nowMs(), state).onComplete(over -> node.clock.run(() -> {
+    node.clock.atMost(Math.max(0, endMs - node.clock.nowMs()), state).onComplete(over -> node.clock.run(() -> {
       if (state.succeeded()) {
         frozen.put(entry.name, new FrozenObject(entry, state.result()));
       } else if (node.objects.entry(entry.name) == entry) { // otherwise it was dropped
@@ -110,17 +126,22 @@ final class Shipment {
             state.failed() ? state.cause().getMessage() : "it did not answer"));
         state.onSuccess(late -> entry.verticle.thaw());
       }
-      freeze(entries, done);
+      freeze(entries, endMs, done);
     }));
   }
 
+  private long leftMs() {
+    return Math.max(0, time.leftMs() - COMMIT_MS);
+  }
+
   private boolean isOver() {
-    return node.clock.nowMs() >= endMs;
+    return leftMs() == 0;
   }
 
   private Future<Void> tryNext() {
     String to = receivers.get().stream().filter(each -> attempts.getOrDefault(each, 0) < ATTEMPTS)
-        .min(Comparator.comparing(attempts::containsKey)).orElse(null);
+        .min(Comparator.<String, Boolean>comparing(attempts::containsKey).thenComparing(node.doubtful::contains))
+        .orElse(null);
     if (to == null || frozen.isEmpty() || isOver()) {
       return Future.succeededFuture();
     }
@@ -134,14 +155,17 @@ final class Shipment {
       failures.put(refusal.name(), address + " refused it, because " + refusal.why());
     }, refused, new ArrayDeque<>(), streamed);
     return streamed.future()
-        .compose(all -> ask(to, new TakeSessions(node.ledgers.floorsOf(frozen.values().stream()
-            .flatMap(each -> each.state.sessions().stream()).map(Progress::session)))))
+        .compose(all -> awaitAnswer(node.directory.ask(to, new TakeSessions(node.ledgers.floorsOf(frozen.values()
+            .stream().flatMap(each -> each.state.sessions().stream()).map(Progress::session))))))
         .transform(ready -> {
           if (ready.succeeded()) {
             attempts.put(to, ATTEMPTS);
+            node.doubtful.remove(to);
+            streamedOnce.tryComplete();
             return commit(to, number, frozen.values().stream().filter(each -> !refused.contains(each.entry.name))
                 .map(FrozenObject::entry).toList());
           }
+          node.doubtful.add(to);
           frozen.keySet().forEach(name -> failures.put(name, address + " did not take it: "
               + ready.cause().getMessage()));
           node.directory.ask(to, new RunShipment(number, List.of(), 0));
@@ -150,14 +174,14 @@ final class Shipment {
   }
 
   private void stream(String to, long number, ShipmentParts parts, Consumer<RefusedObject> onRefusal,
-      Set<String> refused, Queue<Future<?>> inFlight, Promise<Void> done) {
+      Set<String> refused, Queue<Future<List<RefusedObject>>> inFlight, Promise<Void> done) {
     Future<?> step;
     if (parts.hasNext() && inFlight.size() < PARTS_IN_FLIGHT) {
       Set<String> unwanted = Set.copyOf(refused);
       step = node.clock.here(node.objects.offLoop(() -> parts.next(unwanted))).map(part ->
-          inFlight.add(ask(to, new TakePart(number, part)).onSuccess(refusals -> refusals.forEach(onRefusal))));
+          inFlight.add(node.clock.here(node.directory.ask(to, new TakePart(number, part)))));
     } else if (!inFlight.isEmpty()) {
-      step = inFlight.poll();
+      step = awaitAnswer(inFlight.poll()).onSuccess(refusals -> refusals.forEach(onRefusal));
     } else {
       done.complete();
       return;
@@ -165,8 +189,13 @@ final class Shipment {
     step.onFailure(done::fail).onSuccess(next -> stream(to, number, parts, onRefusal, refused, inFlight, done));
   }
 
-  private <A> Future<A> ask(String to, Message<A> message) {
-    return within(Math.min(STEP_MS, endMs - node.clock.nowMs()), node.directory.ask(to, message));
+  /** Counts from now, not from the request: on a busy machine, a part waits long for those before it. */
+  private <A> Future<A> awaitAnswer(Future<A> answer) {
+    if (isOver()) {
+      return Future.failedFuture(new Unknown(OUT_OF_TIME));
+    }
+    return within(receivers.get().size() > 1 ? Math.min(STEP_MS, leftMs()) : leftMs(), answer)
+        .onSuccess(answered -> time.progressed());
   }
 
   private <A> Future<A> within(long ms, Future<A> answer) {
@@ -180,7 +209,7 @@ final class Shipment {
         .map(entry -> new ShippedObject(entry.name, entry.madeWallMs)).toList(),
         node.objects.services().journal().newToken());
     AtomicBoolean mayHaveBegun = new AtomicBoolean();
-    long untilMs = Math.max(endMs, node.clock.nowMs() + STEP_MS);
+    long untilMs = node.clock.nowMs() + Math.max(leftMs(), STEP_MS);
     Future<Boolean> answer = node.directory.insist(() -> {
       boolean before = mayHaveBegun.getAndSet(true);
       return node.directory.ask(to, commit).onFailure(e -> mayHaveBegun.set(before || !(e instanceof Unavailable)))

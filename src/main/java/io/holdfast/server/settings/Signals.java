@@ -1,5 +1,6 @@
 package io.holdfast.server.settings;
 
+import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The signals that a command can take. They are passed in, so that several commands can run in one JVM. */
@@ -7,11 +8,11 @@ import org.jetbrains.annotations.ApiStatus;
 public interface Signals {
   /** Runs the action on SIGTERM or Ctrl-C. A process exits with 0 a few seconds later, whatever the action does. */
   default void onStop(Runnable action) {
-    onStop(action, 0);
+    onStop(action, () -> 0);
   }
 
-  /** The same, for an action that may first wait for this grace period. */
-  void onStop(Runnable action, long graceMs);
+  /** The same, for an action that needs more time. That time may grow while the action runs. */
+  void onStop(Runnable action, LongSupplier extraMs);
 
   /** Runs the action on each SIGTERM or Ctrl-C, which then has no other effect. */
   void onEachStop(Runnable action);

@@ -5,23 +5,33 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Turns SIGTERM and Ctrl-C into events. A shutdown hook would not do: the exit code would be 143, and the hooks of
  * libraries would run at the same time and break calls that are still being answered.
  */
 final class StopSignal implements Signals {
-  /** The documentation promises a stop within 10 s. */
+  /** The documentation promises a stop within 10 s, unless it is given more time. */
   private static final long LONGEST_STOP_MS = 9_000;
 
   @Override
-  public void onStop(Runnable action, long graceMs) {
-    long longestMs = LONGEST_STOP_MS + graceMs;
+  public void onStop(Runnable action, LongSupplier extraMs) {
     onEachStop(() -> {
-      CompletableFuture.delayedExecutor(longestMs, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
+      runAfter(0, () -> LONGEST_STOP_MS + extraMs.getAsLong(), () -> Runtime.getRuntime().halt(ExitCode.OK));
       action.run();
     });
+  }
+
+  /** Runs the action after a delay that may grow meanwhile. */
+  static void runAfter(long waitedMs, LongSupplier delayMs, Runnable action) {
+    long dueMs = delayMs.getAsLong();
+    if (dueMs <= waitedMs) {
+      action.run();
+    } else {
+      CompletableFuture.delayedExecutor(dueMs - waitedMs, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> runAfter(dueMs, delayMs, action));
+    }
   }
 
   @Override
