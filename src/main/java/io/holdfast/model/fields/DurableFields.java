@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -31,27 +32,49 @@ public final class DurableFields {
   private byte[] last; // the JSON that is stored; null for none
   private int objects = 4; // in that state
 
+  /** As below, for a deployment that only leaves these fields out. */
+  public DurableFields(Object instance, Set<String> without) {
+    this(instance, new FieldChoice(without, Set.of()));
+  }
+
   /**
    * Looks at an instance that its factory has just made.
    *
-   * @param without the fields to leave out: {@code name} of the instance's class, or {@code Class.name} of any
    * @throws UnfitField if no state of this instance could be stored
    */
-  public DurableFields(Object instance, Set<String> without) {
-    layouts = new FieldLayouts(instance.getClass(), without);
+  public DurableFields(Object instance, FieldChoice choice) {
+    layouts = new FieldLayouts(instance.getClass(), choice);
     constructors = new NestedConstructors(layouts);
     made = new FactoryObjects(instance, layouts);
-    for (String name : without) {
-      if (!name.contains(".") && !(layouts.of(instance.getClass()) instanceof ObjectLayout own
-          && own.slots.stream().anyMatch(slot -> slot.name.equals(name)))) {
-        throw new UnfitField("has no field '" + name + "'; correct the name in without()");
-      }
-    }
+    requireFields(instance.getClass(), choice.without(), "without()");
+    requireFields(instance.getClass(), choice.only(), "only()");
     if (made.root == null) {
       throw new UnfitField("is a " + instance.getClass().getName() + ", " + (layouts.of(instance.getClass())
           instanceof Refused refused ? refused.why() : "which cannot take a stored state") + "; keep the data in "
           + "fields of a class of your own");
     }
+  }
+
+  private void requireFields(Class<?> root, Set<String> names, String option) {
+    for (String name : names) {
+      if (!name.contains(".") && !(layouts.of(root) instanceof ObjectLayout own
+          && own.slots.stream().anyMatch(slot -> slot.name.equals(name)))) {
+        throw new UnfitField("has no field '" + name + "'; correct the name in " + option);
+      }
+    }
+  }
+
+  /**
+   * Where a copy may differ, each with the path of a field and a remedy, as in "its field index is transient…". The
+   * set grows as states are written and restored.
+   */
+  public Set<String> warnings() {
+    return layouts.warnings.texts();
+  }
+
+  /** The classes whose fields the states have held so far, in the order in which they were met. */
+  public List<Class<?>> classes() {
+    return layouts.classes;
   }
 
   /** The paths of the fields that come from the factory. */

@@ -13,6 +13,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,16 +30,18 @@ final class FieldLayouts {
       "String.CASE_INSENSITIVE_ORDER", String.CASE_INSENSITIVE_ORDER);
 
   private final Class<?> root;
-  private final Set<String> without;
+  final FieldChoice choice;
+  final FieldWarnings warnings = new FieldWarnings();
+  /** Those that have an {@link ObjectLayout}. */
+  final List<Class<?>> classes = new ArrayList<>();
   final ClassLoader loader;
   private final Map<Class<?>, FieldLayout> byClass = new IdentityHashMap<>();
   private final Map<Object, String> constants = new IdentityHashMap<>();
   private final Set<Class<?>> searched = new HashSet<>(); // for constants
 
-  /** @param without the fields that the deployment leaves out: {@code name} of the root, or {@code Class.name} */
-  FieldLayouts(Class<?> root, Set<String> without) {
+  FieldLayouts(Class<?> root, FieldChoice choice) {
     this.root = root;
-    this.without = without;
+    this.choice = choice;
     loader = RemoteTypes.isOfJdk(root) ? Thread.currentThread().getContextClassLoader() : root.getClassLoader();
     JDK_CONSTANTS.forEach((name, constant) -> constants.put(constant, name));
   }
@@ -57,6 +60,9 @@ final class FieldLayouts {
     if (known == null) {
       known = read(boxed(type));
       byClass.put(type, known);
+      if (known instanceof ObjectLayout && type != Object.class) {
+        classes.add(type);
+      }
       noteConstantsOf(type);
     }
     return known;
@@ -81,12 +87,7 @@ final class FieldLayouts {
     } else if (type.isInterface() || RemoteTypes.isOfJdk(type) && type != Object.class) {
       return new Refused(type.getName(), "whose fields are closed");
     }
-    return ObjectLayout.of(type, this::isNamed);
-  }
-
-  private boolean isNamed(Field field) {
-    return without.contains(field.getDeclaringClass().getSimpleName() + "." + field.getName())
-        || without.contains(field.getName()) && field.getDeclaringClass().isAssignableFrom(root);
+    return ObjectLayout.of(type, field -> choice.leavesOut(field, type, root));
   }
 
   /** The layout of an object whose stored form names no class; null if the declaration does not say it. */
