@@ -1,0 +1,167 @@
+package durable;
+
+import durable.Kinds.Kind;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.SharedVerticle;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.beans.PropertyChangeListener;
+import java.beans.PropertyChangeSupport;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Takes steps with durable objects, and compares each answer with that of an instance that was never stored:
+ * {@code Heirlooms DATA FIRST LAST}. The data has the steps before the first.
+ */
+public final class Heirlooms {
+  private static final long PATIENCE_S = 30;
+
+  public interface Ear {
+    Future<Void> hear(String sound);
+  }
+
+  public static class Diary {
+    private final List<String> sounds = new ArrayList<>();
+
+    public void hear(String sound) {
+      sounds.add(sound);
+    }
+
+    public List<String> sounds() {
+      return sounds;
+    }
+  }
+
+  public interface Ringing {
+    void listen(Consumer<String> listener);
+
+    void watch(PropertyChangeListener listener);
+
+    void tell(Ear ear);
+
+    Future<Integer> ring();
+  }
+
+  /** It stores a proxy, and the listeners of clients that do not return. */
+  public static class Bell implements Ringing {
+    private final List<Consumer<String>> listeners = new ArrayList<>();
+    private final PropertyChangeSupport changes = new PropertyChangeSupport(this);
+    private Ear ear;
+    private int rings;
+
+    public void listen(Consumer<String> listener) {
+      listeners.add(listener);
+    }
+
+    public void watch(PropertyChangeListener listener) {
+      changes.addPropertyChangeListener(listener);
+    }
+
+    public void tell(Ear other) {
+      ear = other;
+    }
+
+    public Future<Integer> ring() {
+      changes.firePropertyChange("rings", rings, ++rings);
+      listeners.forEach(each -> each.accept("ring " + rings));
+      return ear.hear("ring " + rings).map(rings);
+    }
+  }
+
+  private final Vertx vertx = Vertx.vertx();
+  private final List<String> differences = new ArrayList<>();
+  private final int first;
+  private final int last;
+  private SharedObjects objects;
+
+  private Heirlooms(int first, int last) {
+    this.first = first;
+    this.last = last;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    List<String> differences = run(Path.of(arguments[0]), Integer.parseInt(arguments[1]),
+        Integer.parseInt(arguments[2]));
+    differences.forEach(System.out::println);
+    System.exit(differences.isEmpty() ? 0 : 1);
+  }
+
+  /** Returns the answers that differ. */
+  public static List<String> run(Path data, int first, int last) throws Exception {
+    Heirlooms run = new Heirlooms(first, last);
+    try {
+      Host host = Host.start(run.vertx, new HostOptions().setData(data)).await();
+      run.objects = SharedObjects.connect(run.vertx).await();
+      for (Class<? extends Kind> kind : Kinds.ALL) {
+        try {
+          run.step(kind);
+        } catch (RuntimeException failure) {
+          run.differences.add(kind.getSimpleName() + ": " + failure);
+        }
+      }
+      run.ring();
+      host.stop().await();
+    } finally {
+      run.vertx.close().await();
+    }
+    return run.differences;
+  }
+
+  private <T> T deploy(Class<T> type, String method) {
+    Supplier<T> factory = () -> {
+      try {
+        return type.getConstructor().newInstance();
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+    };
+    vertx.deployVerticle(SharedVerticle.durable(type.getSimpleName(), type, factory, method)).await();
+    return factory.get();
+  }
+
+  private void step(Class<? extends Kind> type) {
+    Kind local = deploy(type, "step");
+    Kind stored = objects.blocking().existing(Kind.class, type.getSimpleName());
+    for (int n = 1; n <= last; n++) {
+      String expected = local.step(n);
+      if (n >= first) {
+        compare(type.getSimpleName() + ", step " + n, stored.step(n), expected);
+      }
+    }
+  }
+
+  private void ring() throws InterruptedException {
+    deploy(Diary.class, "*");
+    deploy(Bell.class, "*");
+    Ringing bell = objects.blocking().existing(Ringing.class, "Bell");
+    if (first == 1) {
+      bell.tell(objects.existing(Ear.class, "Diary"));
+    }
+    BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+    BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+    bell.listen(heard::add);
+    bell.watch(change -> seen.add(change.getNewValue()));
+    for (int n = first; n <= last; n++) {
+      compare("Bell", bell.ring().await(), n);
+      compare("a listener", heard.poll(PATIENCE_S, TimeUnit.SECONDS), "ring " + n);
+      compare("a PropertyChangeListener", seen.poll(PATIENCE_S, TimeUnit.SECONDS), n);
+    }
+    compare("Diary", objects.call("Diary", "sounds").await().toString().split("ring").length - 1, last);
+  }
+
+  private void compare(String what, Object found, Object expected) {
+    if (!Objects.equals(found, expected)) {
+      differences.add(what + ": " + found + " instead of " + expected);
+    }
+  }
+}
