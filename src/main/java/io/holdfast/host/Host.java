@@ -35,6 +35,7 @@ import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.objects.StandingObjects;
+import io.holdfast.host.objects.WindDown;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
 import io.holdfast.host.routing.ClassService;
@@ -161,6 +162,7 @@ public final class Host implements Shareable {
   private final Router router;
   private final Scheduler clock;
   private final StopTime stopTime;
+  private final WindDown windDown;
   private final HeapGuard heap;
   private final FrameMemory frameMemory;
   private final ObjectsAddress address;
@@ -210,6 +212,7 @@ public final class Host implements Shareable {
         new UnfitStates(), this::dropped, this::client, call -> audit.watch(call, Principal.TRUSTED));
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors, this::servicesOf);
     objects.setQuotas(options.getQuotas());
+    windDown = new WindDown(objects, clock, stopTime);
     actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
     metrics.gauge("holdfast.pauses", "Pauses of reminders, tasks and schedules that an operator has yet to end",
         () -> actors.pauses().current().names().size());
@@ -299,6 +302,11 @@ public final class Host implements Shareable {
     @Override
     public Moves moves() {
       return moves;
+    }
+
+    @Override
+    public WindDown windDown() {
+      return windDown;
     }
 
     @Override
@@ -688,8 +696,8 @@ public final class Host implements Shareable {
   }
 
   /**
-   * Hands the stored objects over to another host of the cluster, if this one owns them. Calls go on there. {@link
-   * #stop} does this, too.
+   * Hands the stored objects over to another host of the cluster, if this one owns them. Calls go on there. Singletons
+   * and durable objects first finish their running calls, and are closed. {@link #stop} does this, too.
    */
   public Future<Void> handOver() {
     // Here, because clients are still connected: no lease runs out meanwhile. A stop may come here twice.
@@ -1002,8 +1010,9 @@ public final class Host implements Shareable {
 
   /**
    * Stops the host: hands over what other hosts can take, refuses new calls, ends the other objects, closes the journal
-   * and leaves the cluster. Waiting calls of those objects fail with {@code Unavailable}; they had no effect. A call
-   * that was running fails with {@code Unknown}. The Vert.x instance stays open; closing it stops the host too.
+   * and leaves the cluster. Waiting calls of those objects fail with {@code Unavailable}; they had no effect. A running
+   * call of a singleton or durable object may finish first, if the host has a journal. Any other that was running fails
+   * with {@code Unknown}. The Vert.x instance stays open; closing it stops the host too.
    *
    * @return completes when everything has ended, also when the host was stopped before
    */
@@ -1031,8 +1040,18 @@ public final class Host implements Shareable {
     stopTime.begin(StopTime.USUAL_MS, false);
     Optional.ofNullable(moves).ifPresent(Moves::refuseArrivals);
     return router.isClosed() ? Future.succeededFuture()
-        : clock.atMost(LONGEST_HAND_OVER_MS, Future.join(stopTime.await(recipeObjects.leave(), RESERVE_FOR_MOVES_MS),
-            handOver()));
+        : clock.atMost(Math.max(LONGEST_HAND_OVER_MS, stopTime.leftMs()),
+            Future.join(stopTime.await(recipeObjects.leave(), RESERVE_FOR_MOVES_MS), handOver()));
+  }
+
+  /**
+   * Prepares a {@link #stop}, after the hand-over: the durable objects of plain classes that are still here finish
+   * their calls, close, and take no more. Then a voter waits for a leader that stops too, and needs its vote.
+   */
+  @ApiStatus.Internal
+  public Future<Void> comeToRest() {
+    return router.isClosed() ? Future.succeededFuture()
+        : windDown.finish().compose(down -> directory.awaitStoppingLeaders(windDown.limitMs()));
   }
 
   /** How long a {@link #stop} may take. Objects that have not moved to other hosts by then are reported as lost. */
@@ -1057,6 +1076,7 @@ public final class Host implements Shareable {
         .await(this::handOverInTime)
         .await(address::drain)
         .await(() -> moves == null ? Future.succeededFuture() : clock.ask(() -> moves.leave(actors.size())))
+        .await(this::comeToRest)
         .run(router::close)
         .await(address::close)
         .await(() -> actors.end(reason))

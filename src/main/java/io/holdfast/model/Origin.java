@@ -42,6 +42,11 @@ public record Origin(String object, long incarnation, long number, Origin before
     ContextInternal.LOCAL_MAP.get(duplicate, () -> new ConcurrentHashMap<>(2)).put(Origin.class, this);
   }
 
+  /** Whether both are the same operation, whatever has led to it. */
+  public boolean isSameOperation(Origin other) {
+    return number == other.number && incarnation == other.incarnation && object.equals(other.object);
+  }
+
   /**
    * The way from an operation to a call with this origin.
    *
@@ -51,8 +56,7 @@ public record Origin(String object, long incarnation, long number, Origin before
     StringBuilder way = new StringBuilder();
     for (Origin each = this; each != null; each = each.before) {
       way.insert(0, each.object);
-      if (each.number == operation.number && each.incarnation == operation.incarnation
-          && each.object.equals(operation.object)) {
+      if (each.isSameOperation(operation)) {
         return way.toString();
       }
       way.insert(0, " -> ");

@@ -18,6 +18,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.CommonNames;
@@ -34,6 +35,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -136,7 +138,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Runs the call, or queues it behind the one that is running. */
   public void call(Call call) {
-    if (turns.isBusy() && !live.hasEnded() && object instanceof UserObject<?> user && user.answersBesideTurns(call)) {
+    if ((turns.isBusy() || turns.isPaused()) && !live.hasEnded() && object instanceof UserObject<?> user
+        && user.answersBesideTurns(call)) {
       return;
     } else if (turns.pending() != null && !isInBatch() && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
       decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
@@ -515,6 +518,24 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Whether a turn runs or waits to run. */
   public boolean isBusy() {
     return turns.isBusy();
+  }
+
+  /** See {@link TurnQueue#pause}. */
+  public void pause(Predicate<Call> passing) {
+    if (!hasEnded()) {
+      turns.pause(passing);
+    }
+  }
+
+  /** See {@link TurnQueue#runsCall}. */
+  public boolean runsCall() {
+    return turns.runsCall();
+  }
+
+  /** The operations of a user's class that have begun and not ended. */
+  public List<Origin> runningOperations() {
+    return object instanceof UserObject<?> user ? user.runningCalls().stream().map(run -> run.origin).toList()
+        : List.of();
   }
 
   public int queuedTurns() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,7 @@ final class TurnQueue {
   private boolean resumes;
   private boolean awaitsDisk;
   private boolean isFrozen;
+  private Predicate<Call> passes; // null unless it is paused
   private Call pending; // a class's Future is awaited: nothing else may run
 
   /**
@@ -103,7 +105,7 @@ final class TurnQueue {
 
   /** Runs the call, or queues it. It is refused if there is no room, or if it would wait for ever. */
   void call(Call call) {
-    if (!isBusy() && !mustGiveWay()) {
+    if (!isBusy() && passes == null && !mustGiveWay()) {
       begin();
       runTimed(call);
       drain();
@@ -114,13 +116,16 @@ final class TurnQueue {
     long its = WaitingBytes.of(call.arguments());
     HoldfastException full = lackOfRoom(call, its);
     // A quick object is behind only because it gives way, and must not refuse a burst for that.
-    boolean catchesUp = full != null && !turning && !isHeld() && slice != null && !slice.isSlow();
+    boolean catchesUp = full != null && !turning && !isHeld() && !isPaused() && slice != null && !slice.isSlow();
     if (full != null && !catchesUp) {
       call.fail(refusals.apply(call, full));
       return;
     }
     QueuedCall queuedCall = new QueuedCall(call, its);
     add(queuedCall);
+    if (passes != null) {
+      holdOrPass(queuedCall);
+    }
     if (isHeld()) {
       queuedCall.watch();
     } else if (catchesUp) {
@@ -147,7 +152,7 @@ final class TurnQueue {
 
   private HoldfastException lackOfRoom(Call call, long its) {
     ObjectLimits limits = live.host.limits();
-    if (size() - givenUp >= limits.getQueuedCalls() && (slice == null || turning || isHeld())) {
+    if (size() - givenUp >= limits.getQueuedCalls() && (slice == null || turning || isHeld() || isPaused())) {
       return new Unavailable("'" + live.name + "' has " + (size() - givenUp) + " queued calls, the limit; try again "
           + "later");
     }
@@ -211,7 +216,11 @@ final class TurnQueue {
         drainLater();
         break;
       }
-      queued.poll().run();
+      Runnable next = passes == null ? queued.poll() : pollPassing();
+      if (next == null) {
+        break;
+      }
+      next.run();
     }
     if (queued != null && queued.isEmpty()) {
       queued = null;
@@ -282,6 +291,54 @@ final class TurnQueue {
     if (!turning) {
       drainLater();
     }
+  }
+
+  /**
+   * Holds back the calls that have not begun, except those that pass. Other turns still run, and overtake them.
+   *
+   * @param passing null to end the pause
+   */
+  void pause(Predicate<Call> passing) {
+    passes = passing;
+    if (passing != null) {
+      queuedCalls().toList().forEach(this::holdOrPass);
+    }
+    if (!isBusy()) {
+      drainLater();
+    }
+  }
+
+  boolean isPaused() {
+    return passes != null;
+  }
+
+  /** Whether a call has begun and not ended, or is about to begin in spite of the pause. */
+  boolean runsCall() {
+    return pending != null || countOverlapping() > 0 || !isHeld() && queuedCalls().anyMatch(waiting -> waiting.mayPass);
+  }
+
+  /** A call that passes takes the earlier calls of its session along, so that they stay in order. */
+  private void holdOrPass(QueuedCall waiting) {
+    waiting.watchDeadline();
+    if (!waiting.mayPass && passes.test(waiting.call)) {
+      String session = waiting.call.caller().session();
+      queuedCalls().takeWhile(earlier -> session != null && earlier != waiting)
+          .filter(earlier -> session.equals(earlier.call.caller().session()))
+          .forEach(earlier -> earlier.mayPass = true);
+      waiting.mayPass = true;
+    }
+  }
+
+  /** Null if only calls are queued that the pause holds back. */
+  private Runnable pollPassing() {
+    for (Iterator<Runnable> each = queued.iterator(); each.hasNext();) {
+      Runnable turn = each.next();
+      if (!(turn instanceof QueuedCall waiting) || waiting.mayPass) {
+        each.remove();
+        return turn;
+      }
+    }
+    return null;
   }
 
   /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
@@ -369,6 +426,7 @@ final class TurnQueue {
   void end() {
     awaitsDisk = false;
     isFrozen = false;
+    passes = null;
     if (queued != null && !turning) {
       turning = true;
       drain();
@@ -385,6 +443,7 @@ final class TurnQueue {
     private final long sinceMs = live.host.clock().nowMs();
     private final long itsBytes;
     private boolean hasLeft; // to run, or with a refusal
+    private boolean mayPass; // a pause
     private Clock.Timer deadline;
 
     QueuedCall(Call call, long itsBytes) {
@@ -418,7 +477,13 @@ final class TurnQueue {
         refuse(new Denied(call + " was refused because it would wait for ever: " + way + " -> " + live.name + ". '"
             + live.name + "' runs one operation at a time, and the one that led to this call is not finished. Return "
             + "from it first and call afterwards, or call the method on 'this'"));
-      } else if (deadline == null && !hasLeft && call.deadlineMs() != Call.NO_DEADLINE) {
+      } else {
+        watchDeadline();
+      }
+    }
+
+    void watchDeadline() {
+      if (deadline == null && !hasLeft && call.deadlineMs() != Call.NO_DEADLINE) {
         deadline = live.host.clock().after(Math.max(1, call.deadlineMs() - live.host.clock().nowMs()), this::timeOut);
       }
     }

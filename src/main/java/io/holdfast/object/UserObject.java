@@ -18,6 +18,8 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -146,6 +148,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   /** That Future has completed, and the call is about to be answered. */
   protected void hasAwaited(Call call) {
+  }
+
+  /** The calls whose Futures are awaited, if it keeps track of them. */
+  protected Collection<? extends RunningCall> runningCalls() {
+    return List.of();
   }
 
   /** The object has ended or is broken, so no Future is awaited any more. */

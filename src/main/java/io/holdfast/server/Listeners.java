@@ -241,6 +241,7 @@ final class Listeners {
         .run(() -> Optional.ofNullable(http).ifPresent(HttpEntrance::beginStop))
         .await(host::handOverInTime)
         .await(lastCalls)
+        .await(host::comeToRest)
         .await(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),
             python == null ? Future.succeededFuture() : python.stop()))
         .await(host::stop)

@@ -49,6 +49,7 @@ final class SimulatedHost {
   /** Where the calls of its clients arrive. */
   final SimulatedThread entrance;
   final SimulatedLog log; // of partition 0; null if it has no data directory
+  SimulatedThread worker; // of its Vert.x; null before it starts
   long usedHeap;
   /** Its listeners are closed. */
   boolean isStopping;
@@ -97,7 +98,7 @@ final class SimulatedHost {
 
   private Vertx vertx() {
     SimulatedThread loop = thread();
-    SimulatedThread worker = thread();
+    worker = thread();
     io.vertx.core.spi.transport.Transport sockets = io.vertx.core.transport.Transport.NIO.implementation();
     Object withLoop = Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[] {io.vertx.core.spi.transport.Transport.class},

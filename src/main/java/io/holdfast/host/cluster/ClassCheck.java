@@ -1,13 +1,14 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.host.objects.Partition;
+import io.holdfast.host.objects.RecipeOffer;
 import io.holdfast.model.binding.ClassRevision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ final class ClassCheck {
   private final Set<String> missed = new TreeSet<>();
   private volatile HostClasses own = HostClasses.UNKNOWN;
   private volatile Map<String, RecipeOffer> offers = Map.of();
+  private volatile List<String> failingTypes = List.of();
   private Set<String> earlier; // the nodes that were there when this one had started; null until then
   private boolean isHeld;
   private int looksBehind;
@@ -43,7 +45,16 @@ final class ClassCheck {
   synchronized void read() {
     own = new HostClasses(local.actors().classes().deployed(), local.partitions().types().ofUsers(),
         List.copyOf(missed));
+    readRecipes();
+  }
+
+  private void readRecipes() {
+    failingTypes = local.recipeObjects().failingTypes();
     offers = local.recipeObjects().offers();
+  }
+
+  List<String> failingTypes() {
+    return failingTypes;
   }
 
   Map<String, RecipeOffer> offers() {
@@ -79,10 +90,15 @@ final class ClassCheck {
     return Stream.concat(Stream.of(peers.self()), peers.all().values().stream()).filter(Peer::mayLead);
   }
 
-  /** Empty if that host can run all that the others can. */
+  /** Empty if that host has all classes that the others have. */
   private Optional<String> lack(Peer host) {
-    return lackOfActors(host).or(() -> Optional.of(host.classes().missed()).filter(types -> !types.isEmpty())
+    return lackOfActors(host).or(() -> missedBy(host, false)
         .map(types -> "has no class, or an older one, for the objects " + some(types)));
+  }
+
+  private static Optional<List<String>> missedBy(Peer host, boolean forItsFactory) {
+    return Optional.of(host.classes().missed().stream().filter(type -> host.failing().contains(type) == forItsFactory)
+        .toList()).filter(types -> !types.isEmpty());
   }
 
   private Optional<String> lackOfActors(Peer host) {
@@ -141,9 +157,16 @@ final class ClassCheck {
         .allMatch(own::equals)) { // as it mostly is
       return Optional.empty();
     }
-    String all = hosts().flatMap(host -> lack(host).map(what -> "Host " + host.address() + " " + what + ".").stream())
-        .sorted().limit(MOST_NAMED).collect(Collectors.joining(" "));
-    return all.isEmpty() ? Optional.empty() : Optional.of(all + " Deploy the same classes on every host.");
+    return Stream.of(sentences(this::lack, "Deploy the same classes on every host."),
+        sentences(host -> missedBy(host, true).map(types -> "could not start the objects " + some(types)
+            + ", because their factory failed"), "The host's log has the error, and it will try again."))
+        .flatMap(Optional::stream).reduce((first, second) -> first + " " + second);
+  }
+
+  private Optional<String> sentences(Function<Peer, Optional<String>> finding, String advice) {
+    String all = hosts().flatMap(host -> finding.apply(host).map(what -> "Host " + host.address() + " " + what + ".")
+        .stream()).sorted().limit(MOST_NAMED).collect(Collectors.joining(" "));
+    return all.isEmpty() ? Optional.empty() : Optional.of(all + " " + advice);
   }
 
   /** Whether this host is among the {@link #outdone} ones. */
@@ -170,7 +193,7 @@ final class ClassCheck {
       return !own.actors().keySet().containsAll(its.actors().keySet()) || lackSinceStart().isPresent()
           || partition.hasUnavailableActors();
     }
-    offers = local.recipeObjects().offers();
+    readRecipes();
     if (!its.actorsBehind(own).isEmpty() || !its.objectsBehind(own).isEmpty() // or they would take turns
         || !offers.keySet().stream().filter(isInPartition).allMatch(other.offers()::containsKey)) {
       return false;
@@ -180,6 +203,14 @@ final class ClassCheck {
             && local.recipeObjects().lacksRecipe(offer.getKey())).map(offer -> offer.getValue().type())).toList();
     missed.addAll(types);
     return !types.isEmpty();
+  }
+
+  /** Ends the sentence that says that this host has handed the partition over to that one. */
+  String whyYields(Peer other, Predicate<String> isInPartition) {
+    return offeredOnlyBy(other).map(Map.Entry::getKey).filter(isInPartition).sorted()
+        .flatMap(name -> local.recipeObjects().factoryFailure(name)
+            .map(why -> "because '" + name + "' could not start here: " + why).stream())
+        .findFirst().orElse("which has classes that this one lacks");
   }
 
   private Stream<Map.Entry<String, RecipeOffer>> offeredOnlyBy(Peer other) {

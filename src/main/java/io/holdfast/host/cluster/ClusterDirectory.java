@@ -360,6 +360,11 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
+  public Future<Void> awaitStoppingLeaders(long mostMs) {
+    return log == null ? Future.succeededFuture() : clock.ask(() -> cores.awaitStoppingLeaders(clock.nowMs() + mostMs));
+  }
+
+  @Override
   public Future<JournalCopy> copy(Journal first) {
     return layout().isDivided() ? clock.ask(backups::copy) : first.copy().map(this::unlessDivided);
   }

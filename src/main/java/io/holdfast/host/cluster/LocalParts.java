@@ -7,6 +7,7 @@ import io.holdfast.host.objects.Moves;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.Routes;
+import io.holdfast.host.objects.WindDown;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
 import io.vertx.core.Future;
@@ -27,6 +28,8 @@ public interface LocalParts {
   RecipeObjects recipeObjects();
 
   Moves moves();
+
+  WindDown windDown();
 
   LostObjects lostObjects();
 

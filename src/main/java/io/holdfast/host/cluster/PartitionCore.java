@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +72,7 @@ final class PartitionCore implements PartitionEvents {
     names = new ClusterNames(leadership, forwarder, node.link, places, local, node.layouts, node.peers);
     voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
     succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock,
-        this::betterLeader, this::introduceSessions);
+        local::windDown, this::betterLeader, this::introduceSessions);
     node.link.answer(index, Serves.class, (from, said) -> leads() ? Future.succeededFuture()
         : Future.failedFuture(NodeLink.ELSEWHERE));
   }
@@ -127,18 +128,19 @@ final class PartitionCore implements PartitionEvents {
       voters.dismissStray();
     }
     if (node.peers.looks() % LOOKS_TO_RELIEVE == 0) {
-      copy.problem().ifPresent(why -> voters.successor().ifPresent(next -> succession.handOver(next).onSuccess(done ->
-          logger.warn("this host has handed {} over to host {}, because {}", index == 0 ? "the objects of the cluster"
-              : "partition " + index, VoterIds.hostOf(next), why))));
+      copy.problem().ifPresent(why -> voters.successor().ifPresent(next -> succession.handOverAtOnce(next)
+          .onSuccess(done -> logger.warn("this host has handed {} over to host {}, because {}",
+              index == 0 ? "the objects of the cluster" : "partition " + index, VoterIds.hostOf(next), why))));
       succession.yieldToBetter();
     }
   }
 
-  /** A voter with classes that this host lacks. */
-  private Optional<String> betterLeader() {
+  /** A voter that can run objects which this host cannot. */
+  private Optional<Succession.BetterLeader> betterLeader() {
+    Predicate<String> isOwn = name -> node.layouts.current().partitionOf(name) == index;
     return voters.successor(other -> other.takesWork() && !node.layouts.current().retired().contains(other.voter())
-        && local.partitions().find(index).filter(own -> node.classes.shouldLead(other, own,
-            name -> node.layouts.current().partitionOf(name) == index)).isPresent());
+        && local.partitions().find(index).filter(own -> node.classes.shouldLead(other, own, isOwn)).isPresent())
+        .map(voter -> new Succession.BetterLeader(voter, node.classes.whyYields(voters.others().get(voter), isOwn)));
   }
 
   void met(String other, Peer said, boolean isNew) {
@@ -165,10 +167,6 @@ final class PartitionCore implements PartitionEvents {
     Set<String> lost = places.left(other, address, more);
     names.removeSurvivors(lost);
     return lost;
-  }
-
-  Future<Void> handOver() {
-    return voters.successor().filter(next -> leads()).map(succession::handOver).orElse(Future.succeededFuture());
   }
 
   /** Completes when a host runs its calls. The one that has the votes still reads the log and meets the others. */

@@ -1,6 +1,8 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.RecipeOffer;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
@@ -20,6 +22,9 @@ final class PartitionCores implements Peers.Own {
   private static final long RETURN_MS = 200;
   /** A host that has handed over is mostly about to stop, so it is given no work for this long. */
   private static final long REST_MS = 30_000;
+  /** How long a host that stops waits for the others to say whether they do. */
+  private static final long STAGES_MS = 500;
+  private static final long STAGES_POLL_MS = 50;
   private static final int MOST_DESCRIBED = 3;
 
   private final PartitionCore.Node node;
@@ -139,8 +144,35 @@ final class PartitionCores implements Peers.Own {
   Future<Void> handOver() {
     restUntilMs = node.clock().nowMs() + REST_MS;
     Future<Void> told = node.peers().greetAll();
-    List<Future<Void>> each = all.stream().map(PartitionCore::handOver).toList();
-    return (all.size() == 1 ? each.get(0) : told.compose(heard -> Future.join(each))).mapEmpty();
+    // The answers say which voters stop, too. To hand over to one of them would only wait for timeouts.
+    Future<Void> known = stopStage() == StopStage.NONE || node.first() == null ? Future.succeededFuture()
+        : node.clock().here(node.clock().atMost(STAGES_MS, told));
+    return known.compose(heard -> {
+      List<Future<Void>> each = all.stream().map(core -> core.succession.handOverToAnybody()).toList();
+      return (all.size() == 1 ? each.get(0) : told.compose(over -> Future.join(each))).mapEmpty();
+    });
+  }
+
+  /** See {@link Directory#awaitStoppingLeaders}. Without this, a stop of all hosts would be a crash of the leader. */
+  Future<Void> awaitStoppingLeaders(long untilMs) {
+    List<Future<Peer>> leaders = all.stream().filter(core -> core.voters.hasLog()).map(core -> core.leadership.leader())
+        .filter(leader -> leader != null && node.peers().all().containsKey(leader)).distinct().map(node.peers()::hello)
+        .toList();
+    return node.clock().atMost(STAGES_MS, Future.join(leaders)).compose(heard -> node.clock().nowMs() < untilMs
+        && leaders.stream().anyMatch(said -> said.succeeded() && said.result().stop() == StopStage.WINDING_DOWN)
+        ? Future.future(paused -> node.clock().after(STAGES_POLL_MS, paused::complete))
+            .compose(paused -> awaitStoppingLeaders(untilMs))
+        : Future.succeededFuture());
+  }
+
+  @Override
+  public StopStage stopStage() {
+    return node.local().windDown().stage();
+  }
+
+  @Override
+  public List<String> failingTypes() {
+    return node.classes().failingTypes();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.host.objects.RecipeOffer;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
@@ -8,6 +9,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,12 +36,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param checksUsers whether its listeners have a file of users; empty if it does not say
  * @param offers the standing objects that it could run, by name
  * @param phase what matters to a cluster without a log
+ * @param failing the types of the standing objects that it does not offer now, because their factories have failed
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
     boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
-    Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers, HostPhase phase) {
+    Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers, HostPhase phase, StopStage stop,
+    List<String> failing) {
   /** Where a node is in its life. */
   public enum HostPhase {
     /** It has version 0.7 or earlier, and neither hands objects over nor takes any. */
@@ -74,7 +78,8 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
         Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share,
         Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth),
-        offersIn(said.get("offers")), HostPhase.of(said.get("phase")));
+        offersIn(said.get("offers")), HostPhase.of(said.get("phase")), StopStage.of(said.get("stop")),
+        said.get("failing") == null ? List.of() : List.of(JavaValues.toJava(said.get("failing"), String[].class)));
   }
 
   private static Map<String, RecipeOffer> offersIn(Value said) {
@@ -113,6 +118,6 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
         "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
         "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers),
-        "phase", phase.name());
+        "phase", phase.name(), "stop", stop.name(), "failing", Value.from(failing));
   }
 }

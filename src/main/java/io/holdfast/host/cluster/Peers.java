@@ -7,6 +7,7 @@ import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.objects.RecipeOffer;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.VoterIds;
@@ -78,6 +79,11 @@ final class Peers {
     HostClasses classes();
 
     Map<String, RecipeOffer> offers();
+
+    /** See {@link Peer#failing}. */
+    List<String> failingTypes();
+
+    StopStage stopStage();
 
     /** Why this host cannot keep one of its copies now; empty if it can, or has none. */
     Optional<String> problem();
@@ -338,11 +344,13 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers(), phase())
+            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers(), phase(),
+            StopStage.NONE, List.of())
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
             problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share,
-            options.getChecksUsers(), own.get().offers(), Peer.HostPhase.SERVING);
+            options.getChecksUsers(), own.get().offers(), Peer.HostPhase.SERVING, own.get().stopStage(),
+            own.get().failingTypes());
   }
 
   private boolean standsIn(Share share) {

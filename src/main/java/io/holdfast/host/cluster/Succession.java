@@ -7,6 +7,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.PartitionEvents;
+import io.holdfast.host.objects.WindDown;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
@@ -43,6 +44,8 @@ final class Succession {
   private static final long LATE_INTRODUCTIONS_MS = 3_000;
   /** How long a former leader waits for the end of its objects before it sends calls to the next. */
   private static final long DISCARDING_MS = 1_000;
+  /** Before its first call, a leader has only instances to close, and all calls wait for that. */
+  private static final long EARLY_WIND_DOWN_MS = 1_000;
   /** Each attempt to hand over pauses the calls. */
   private static final long YIELD_AGAIN_MS = 10_000;
 
@@ -54,12 +57,15 @@ final class Succession {
   private final Forwarder forwarder;
   private final ClusterNames names;
   private final Scheduler clock;
-  private final Supplier<Optional<String>> betterLeader;
+  private final Supplier<WindDown> windDown;
+  private final Supplier<Optional<BetterLeader>> betterLeader;
   private final BiConsumer<String, Boolean> beforeCalls;
   private final Set<String> untold = new HashSet<>(); // nodes that will be told again that this one leads
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
   private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
+  private Term leaving; // the term of the latest hand-over; null before the first
+  private Future<?> handedOver = Future.succeededFuture(); // the outcome of that
   private long latestTerm; // of a log
   private long yieldAgainMs = Long.MIN_VALUE;
   private Runnable whenLeading = () -> { };
@@ -73,13 +79,18 @@ final class Succession {
   private record Leads(long term, String cluster, Boolean isLate) implements Message<List<String>> {
   }
 
+  /** @param why ends the sentence that reports the hand-over to it */
+  record BetterLeader(String voter, String why) {
+  }
+
   /**
    * @param betterLeader gives a voter that can run objects which this host cannot
    * @param beforeCalls gets each new leader, also this node, before any call goes there; and whether it has no log
    */
   Succession(Leadership leadership, OwnCopy copy, Peers peers, Voters voters, NodeLink link, Forwarder forwarder,
-      ClusterNames names, Scheduler clock, Supplier<Optional<String>> betterLeader,
-      BiConsumer<String, Boolean> beforeCalls) {
+      ClusterNames names, Scheduler clock, Supplier<WindDown> windDown,
+      Supplier<Optional<BetterLeader>> betterLeader, BiConsumer<String, Boolean> beforeCalls) {
+    this.windDown = windDown;
     this.beforeCalls = beforeCalls;
     this.betterLeader = betterLeader;
     this.leadership = leadership;
@@ -194,14 +205,15 @@ final class Succession {
         .onSuccess(inMemory -> names.areAt(node, inMemory)).mapEmpty();
   }
 
-  /** Hands over if another voter has classes that this host lacks, also before the first call. Returns whether. */
+  /** Hands over if another voter can run more than this host, also before the first call. Returns whether. */
   boolean yieldToBetter() {
-    Optional<String> better = leadership.keeping() == null || clock.nowMs() < yieldAgainMs ? Optional.empty()
-        : betterLeader.get();
-    better.ifPresent(voter -> handOver(leadership.beginHandOver(), voter).onComplete(done -> clock.run(() -> {
+    Optional<BetterLeader> better = leadership.keeping() == null || isHandingOver() || clock.nowMs() < yieldAgainMs
+        ? Optional.empty() : betterLeader.get();
+    long limitMs = leadership.serving() == null ? EARLY_WIND_DOWN_MS : windDown.get().limitMs();
+    better.ifPresent(next -> handOver(leadership.keeping(), limitMs, next::voter).onComplete(done -> clock.run(() -> {
       if (done.succeeded()) {
-        logger.warn("this host has handed {} over to host {}, which has classes that this one lacks",
-            whatIsLed(), VoterIds.hostOf(voter));
+        logger.warn("this host has handed {} over to host {}, {}", whatIsLed(), VoterIds.hostOf(next.voter),
+            next.why);
       } else {
         yieldAgainMs = clock.nowMs() + YIELD_AGAIN_MS;
         remind();
@@ -216,19 +228,58 @@ final class Succession {
     return checkpoint.isComplete() ? handOver(voter) : checkpoint.compose(written -> clock.ask(() -> handOver(voter)));
   }
 
-  /** Hands the objects over to that voter. Fails if this node keeps them. */
-  Future<Void> handOver(String voter) {
-    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter)
-        .onSuccess(elected -> logger.info("this host has handed {} over to host {}", whatIsLed(),
-            VoterIds.hostOf(voter)));
+  /** Winds the objects down, and hands them over to that voter. Fails if this node keeps them. */
+  private Future<Void> handOver(String voter) {
+    return logged(handOver(leadership.serving(), windDown.get().limitMs(), () -> voter));
   }
 
-  private Future<Void> handOver(Term term, String voter) {
-    if (term == null) {
-      return Future.failedFuture(new Unavailable("this host is not the leader now; try again in a moment"));
+  /** The same to the voter that is the best choice when the objects are ready. Does nothing if there is none. */
+  Future<Void> handOverToAnybody() {
+    if (isHandingOver()) { // a stop must not end what that waits for
+      return handedOver.transform(over -> clock.ask(this::handOverToAnybody));
     }
-    return Future.succeededFuture().compose(begun -> voters.handOver(voter))
-        .onFailure(e -> clock.run(() -> serve(term)));
+    return leadership.serving() == null || voters.successor().isEmpty() ? Future.succeededFuture()
+        : logged(handOver(leadership.serving(), windDown.get().limitMs(), () -> voters.successor()
+            .orElseThrow(() -> new Unavailable("no other voter can take the objects now; try again later"))));
+  }
+
+  /** Hands over without waiting for running calls, because this node could not store their outcomes. */
+  Future<Void> handOverAtOnce(String voter) {
+    return logged(handOver(leadership.serving(), 0, () -> voter));
+  }
+
+  private boolean isHandingOver() {
+    return !handedOver.isComplete() && !leaving.isOver();
+  }
+
+  /** Gives the next leader. This node serves during the wind-down, because a running call may call other objects. */
+  private Future<String> handOver(Term term, long windDownMs, Supplier<String> successor) {
+    if (term == null || isHandingOver()) {
+      return Future.failedFuture(new Unavailable((term == null ? "this host is not the leader now"
+          : "this host is already handing over") + "; try again in a moment"));
+    }
+    Future<Void> down = windDownMs == 0 ? Future.succeededFuture()
+        : windDown.get().begin(leadership.partition(), term::isOver, windDownMs);
+    Future<String> elected = clock.here(down).compose(ready -> {
+      String voter = successor.get();
+      if (leadership.keeping() != term) {
+        throw new Unavailable("this host is no longer the leader; try again in a moment");
+      }
+      leadership.beginHandOver();
+      return voters.handOver(voter).map(voter);
+    }).onFailure(e -> clock.run(() -> {
+      if (serve(term)) {
+        windDown.get().cancel(leadership.partition());
+      }
+    }));
+    leaving = term;
+    handedOver = elected;
+    return elected;
+  }
+
+  private Future<Void> logged(Future<String> elected) {
+    return elected.onSuccess(voter -> logger.info("this host has handed {} over to host {}", whatIsLed(),
+        VoterIds.hostOf(voter))).mapEmpty();
   }
 
   private String whatIsLed() {

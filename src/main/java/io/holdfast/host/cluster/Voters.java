@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
@@ -108,7 +109,7 @@ final class Voters {
   /** The same among those whose host is like that. */
   Optional<String> successor(Predicate<Peer> like) {
     Map<String, Peer> others = others();
-    others.values().removeIf(host -> !host.problem().isEmpty() || !like.test(host));
+    others.values().removeIf(host -> !host.problem().isEmpty() || host.stop() != StopStage.NONE || !like.test(host));
     Set<String> outdone = ClassCheck.outdone(List.copyOf(others.values()));
     return all().stream().filter(voter -> others.containsKey(voter.id()))
         .max(Comparator.comparing((Voter voter) -> others.get(voter.id()).takesWork())

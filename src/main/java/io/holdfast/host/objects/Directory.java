@@ -95,6 +95,11 @@ public interface Directory extends Messenger {
     return Future.succeededFuture();
   }
 
+  /** Completes when no leader for which this host votes is {@link StopStage#WINDING_DOWN}, or after that time. */
+  default Future<Void> awaitStoppingLeaders(long mostMs) {
+    return Future.succeededFuture();
+  }
+
   // ---------------------------------------------------------------- names
 
   /** For a name that no object of this node has: whether it is sure that none elsewhere has it, or was lost with it. */

@@ -15,13 +15,16 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.object.instance.Recipes.Deployed;
+import io.holdfast.object.instance.Recipes.FailedAttempt;
 import io.holdfast.object.instance.StandingInstance;
+import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jetbrains.annotations.ApiStatus;
@@ -36,8 +39,10 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class RecipeObjects implements Recipes.Runner {
   private static final Logger log = LoggerFactory.getLogger(RecipeObjects.class);
-  /** For so long, a node whose factory or class has failed leaves the object to others. */
-  private static final long FAILED_MS = 300_000;
+  /** For so long, a node whose class cannot take the stored state leaves the object to others. */
+  private static final long UNFIT_MS = 300_000;
+  /** The same after its factory has failed. Each further attempt costs a change of the leader. */
+  private static final Backoff FACTORY_RESTS = new Backoff(5_000, 60_000);
 
   private final Recipes recipes;
   private final StandingObjects standing;
@@ -257,14 +262,33 @@ public final class RecipeObjects implements Recipes.Runner {
   }
 
   private boolean hasFailed(Deployed recipe) {
-    Long atMs = recipe.failedAtMs();
-    return atMs != null && clock.nowMs() < atMs + FAILED_MS;
+    return recentFailure(recipe).isPresent();
+  }
+
+  private Optional<FailedAttempt> recentFailure(Deployed recipe) {
+    return Optional.ofNullable(recipe).map(Deployed::failure).filter(failure -> clock.nowMs() < failure.atMs()
+        + (failure.isOfFactory() ? FACTORY_RESTS.pauseMs(failure.earlier()) : UNFIT_MS));
+  }
+
+  /** Why this node does not offer that name now, if the reason is its factory. */
+  public Optional<String> factoryFailure(String name) {
+    return recentFailure(recipes.find(name)).filter(FailedAttempt::isOfFactory).map(each -> each.why().getMessage());
+  }
+
+  /** The types of the objects with such a failure. */
+  public List<String> failingTypes() {
+    return recipes.all().stream().filter(each -> factoryFailure(each.recipe.name()).isPresent())
+        .map(each -> each.type.name()).distinct().sorted().toList();
   }
 
   /** At a leader that does not offer this name: whether a leader that does would serve it. */
   public boolean lacksRecipe(String name) {
     LocalObject entry = objects.entry(name);
     ObjectVerticle object = entry == null ? null : entry.verticle;
+    if (object != null && object.standing() != null && !object.standing().hasEverFailed()
+        && factoryFailure(name).isPresent()) {
+      return false; // that was in an earlier term, so a new leader tries its factory first
+    }
     return entry == null ? directory.placeOf(name).isEmpty() : object == null || object.standing() != null;
   }
 

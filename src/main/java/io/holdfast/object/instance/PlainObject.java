@@ -28,6 +28,7 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -290,6 +291,11 @@ public abstract class PlainObject<F> extends UserObject<F> {
     if (threads != null) {
       threads.finish(call);
     }
+  }
+
+  @Override
+  protected final Collection<? extends RunningCall> runningCalls() {
+    return awaited.values();
   }
 
   /** The call that holds the turn, if it has run for a second or more. */

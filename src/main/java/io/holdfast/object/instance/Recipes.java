@@ -1,5 +1,7 @@
 package io.holdfast.object.instance;
 
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.object.ObjectType;
@@ -33,7 +35,7 @@ public final class Recipes {
     final AtomicBoolean hasToldFields = new AtomicBoolean();
     /** Completes when its latest instance is closed. */
     volatile Future<?> closed = Future.succeededFuture();
-    private volatile Long failedAtMs;
+    private volatile FailedAttempt failure;
 
     public Deployed(Recipe recipe, CallRules rules, ObjectType type, ContextInternal context) {
       this.recipe = recipe;
@@ -42,13 +44,31 @@ public final class Recipes {
       this.context = context;
     }
 
-    /** When the latest attempt to make an instance has failed, on the host's clock; null unless it has. */
-    public Long failedAtMs() {
-      return failedAtMs;
+    /** Null unless the latest attempt to make an instance has failed. */
+    public FailedAttempt failure() {
+      return failure;
     }
 
-    void failed(Long nowMs) {
-      failedAtMs = nowMs;
+    void failed(HoldfastException why, long nowMs) {
+      FailedAttempt before = failure;
+      failure = new FailedAttempt(why, nowMs, before == null ? 0 : before.earlier + 1);
+    }
+
+    void succeeded() {
+      failure = null;
+    }
+  }
+
+  /**
+   * An attempt to make an instance that has failed.
+   *
+   * @param atMs on the host's clock
+   * @param earlier how many attempts have failed in a row before it
+   */
+  public record FailedAttempt(HoldfastException why, long atMs, int earlier) {
+    /** A factory may succeed later. A class that cannot take the stored state never will. */
+    public boolean isOfFactory() {
+      return why instanceof Failed;
     }
   }
 

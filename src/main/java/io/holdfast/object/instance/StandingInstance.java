@@ -8,11 +8,13 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.OperationContext;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.overview.Who;
@@ -47,14 +49,18 @@ public final class StandingInstance extends DescribedInstance {
   private static final long FAREWELL_MS = 5_000;
   private static final Backoff FACTORY_PAUSES = new Backoff(1_000, 30_000);
   private static final long NEVER = Long.MAX_VALUE;
+  /** In the origin of the calls that {@code close()} makes. Operations count from 1. */
+  private static final long OF_CLOSE = 0;
 
   private final Recipes recipes;
   private Life life; // null while there is no instance, and none is being made
   private Promise<Void> news = Promise.promise(); // the calls that wait for an instance look again
   private Future<?> lastClosed = Future.succeededFuture();
+  private Future<?> lastDisposed = Future.succeededFuture(); // the same without a time limit
+  private boolean isSuspended;
   private long waitEndMs = NEVER; // set by the first of them
   private Deployed failed; // null unless its latest attempt has failed
-  private HoldfastException failure;
+  private volatile HoldfastException failure;
   private int failures;
   private DictValue unstored; // what the instance began with, if the journal lacks it
 
@@ -104,8 +110,44 @@ public final class StandingInstance extends DescribedInstance {
     return onContext(() -> Future.succeededFuture(kept));
   }
 
+  /** Whether an attempt to make an instance has failed since the object came to this host. */
+  public boolean hasEverFailed() {
+    return failure != null;
+  }
+
+  /** Whether that is the {@code close()} of an instance. */
+  public static boolean isOfClose(Origin origin) {
+    return origin.number() == OF_CLOSE;
+  }
+
   private <T> Future<T> onContext(Supplier<Future<T>> task) {
     return Future.future(done -> host().run(() -> task.get().onComplete(done)));
+  }
+
+  // ---------------------------------------------------------------- for its host; on the object's context
+
+  /** Whether it has an instance of which nothing is stored. */
+  public boolean isWithoutState() {
+    return life != null && !life.deployed.recipe.hasState();
+  }
+
+  /**
+   * Cuts off its running calls, closes its instance, and makes no other until {@link #resume}.
+   *
+   * @return completes when {@code close()} has returned, however long that takes
+   */
+  public Future<Void> suspend() {
+    isSuspended = true;
+    follow();
+    if (life != null) {
+      abandonCalls(life, "had to move");
+    }
+    return lastClosed.transform(closed -> onContext(() -> lastDisposed.mapEmpty()));
+  }
+
+  public void resume() {
+    isSuspended = false;
+    follow();
   }
 
   // ---------------------------------------------------------------- instances come and go
@@ -116,7 +158,7 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private Deployed wanted() {
-    return whyEnded() != null || recipes.runner().isLeaving() ? null : recipes.find(objectName());
+    return whyEnded() != null || isSuspended || recipes.runner().isLeaving() ? null : recipes.find(objectName());
   }
 
   /** Takes the next step towards an instance of the present recipe, or none. */
@@ -188,7 +230,7 @@ public final class StandingInstance extends DescribedInstance {
           own.references);
       following(own.deployed.rules);
       become(own.deployed.type.model(), own.contexts.methods());
-      own.deployed.failed(null);
+      own.deployed.succeeded();
       failures = 0;
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
@@ -216,7 +258,7 @@ public final class StandingInstance extends DescribedInstance {
   private void fail(Life own, HoldfastException why) {
     failed = own.deployed;
     failure = why;
-    failed.failed(host().clock().nowMs());
+    failed.failed(why, host().clock().nowMs());
     host().stateIsUnfit(why.getMessage());
     if (why instanceof Failed) {
       host().clock().after(FACTORY_PAUSES.pauseMs(failures++), () -> {
@@ -238,9 +280,7 @@ public final class StandingInstance extends DescribedInstance {
     }
     own.isLeaving = true;
     if (!own.running.isEmpty() && whyEnded() == null) {
-      host().clock().after(FAREWELL_MS, () -> own.running.values().forEach(answer -> own.isAbandoned |= answer.tryFail(
-          new Unknown("a call of '" + objectName() + "' was still running when its instance was undeployed. Nothing of "
-              + "it is stored, but it may have had other effects"))));
+      host().clock().after(FAREWELL_MS, () -> abandonCalls(own, "was undeployed"));
     } else if (own.begun.future().isComplete()) {
       close(own);
     } else { // it is closed when its factory returns, but a factory that hangs must not hold up an undeployment
@@ -250,6 +290,16 @@ public final class StandingInstance extends DescribedInstance {
           own.closed.tryComplete();
         }
       });
+    }
+  }
+
+  private void abandonCalls(Life own, String event) {
+    for (Promise<Object> answer : List.copyOf(own.running.values())) {
+      if (!answer.future().isComplete()) {
+        own.isAbandoned = true; // first, because the call may end inside the next line
+        answer.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance " + event
+            + ". Nothing of it is stored, but it may have had other effects"));
+      }
     }
   }
 
@@ -276,11 +326,16 @@ public final class StandingInstance extends DescribedInstance {
   private void dispose(Life own) {
     own.references.end(whyEnded());
     String name = objectName();
+    OperationContext closing = new OperationContext(own.contexts.methods(),
+        Origin.of(name, ownReference().incarnation(), OF_CLOSE, null), "close", null);
     Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
+      Runnable leave = closing.enter();
       PlainObject.close(name, own.instance);
+      leave.run();
       own.contexts.close(Future::succeededFuture);
       done.complete();
     }));
+    lastDisposed = closed;
     atMost(closed).onComplete(over -> own.closed.tryComplete());
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.host.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.cluster.Membership.Seed;
+import io.holdfast.host.objects.StopStage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,8 @@ class FoundersTest {
     Map<String, Peer> hosts = there.chars().mapToObj(Character::toString).collect(Collectors.toMap(Function.identity(),
         node -> new Peer(true, Character.isUpperCase(node.charAt(0)) ? "" : node, "", 0, "", false, expected,
             node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(),
-            Map.of(), Peer.HostPhase.SERVING)));
+            Map.of(), Peer.HostPhase.SERVING,
+            StopStage.NONE, List.of())));
     List<Seed> seeds = listed.chars().mapToObj(Character::toString)
         .map(node -> new Seed(node + ":1", there.contains(node) ? node : "")).toList();
     return new Founders(there.substring(0, 1), hosts, seeds, expected);
