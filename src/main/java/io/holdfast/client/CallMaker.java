@@ -31,6 +31,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,9 +50,11 @@ import org.slf4j.LoggerFactory;
 final class CallMaker {
   private static final long PERSISTENCE_MS = 250; // between attempts to do what must be done
   private static final long SMALL_CALL_BYTES = 1_024;
+  private static final long LAST_CALLS_MS = 2_000;
 
   /** The open watches, which end with the client. */
   final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+  final boolean comparesByIdentity = EarlierRules.comparesByIdentity();
 
   private final Vertx vertx;
   private final CallPath path;
@@ -64,7 +67,9 @@ final class CallMaker {
   private final Replacements replacements = new Replacements(LoggerFactory.getLogger(SharedObjects.class),
       "To get ObjectGone instead, use objects.pinned(proxy). ");
   private final ListenerFeeds listeners = new ListenerFeeds(this);
-  private final boolean withdraws = WaitRules.withdraws();
+  private final boolean withdraws = EarlierRules.withdraws();
+  private final Set<Future<?>> heldBack = ConcurrentHashMap.newKeySet(); // each completes when a call is sent
+  private volatile boolean sendsLastCalls;
 
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
@@ -116,11 +121,15 @@ final class CallMaker {
    * comes too late only for large calls from other threads.
    */
   CallMemory admit(String object, String operation, Arguments arguments, Promise<?> answer) {
+    if (sendsLastCalls) {
+      answer.fail(new Unavailable("this client is closed; connect again"));
+      return null;
+    }
     long bytes = WaitingBytes.of(arguments);
     if (window == null && path.isLocal() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
       return CallMemory.UNCOUNTED;
     }
-    CallMemory taken = clientsMemory.take(object, bytes);
+    CallMemory taken = clientsMemory.take(object, WaitingBytes.Load.of(arguments, bytes));
     if (taken == null) {
       answer.fail(clientsMemory.refusal(object.isEmpty() ? operation : object + "." + operation));
     }
@@ -153,6 +162,8 @@ final class CallMaker {
                 + "about a proxy or listener that it or an earlier call passes"));
           }
         });
+    Promise<Void> sent = Promise.promise();
+    heldBack.add(sent.future());
     earlier.add(ready, () -> {
       if (late != null) {
         late.stop();
@@ -165,6 +176,8 @@ final class CallMaker {
       } else {
         memory.free();
       }
+      heldBack.remove(sent.future());
+      sent.complete();
     });
     if (passes) {
       answer.future().onComplete(done -> passed.settle());
@@ -403,7 +416,17 @@ final class CallMaker {
   /** Ends the session. */
   Future<Void> close() {
     listeners.close();
-    return givenUp.settleBefore(path::close, promise());
+    if (heldBack.isEmpty()) {
+      return givenUp.settleBefore(path::close, promise());
+    }
+    // The program has made these calls. They wait only because the client asks the host about their arguments.
+    sendsLastCalls = true;
+    Promise<Void> sent = promise();
+    Future.all(List.copyOf(heldBack)).timeout(LAST_CALLS_MS, TimeUnit.MILLISECONDS).onComplete(over -> sent.complete());
+    return sent.future().compose(over -> {
+      sendsLastCalls = false;
+      return givenUp.settleBefore(path::close, promise());
+    });
   }
 
   CallNumbers numbers() {

@@ -2,18 +2,19 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.call.WaitingBytes;
+import io.holdfast.model.call.WaitingBytes.Load;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The heap that one call takes until it is answered. It counts from the moment in which the call is made, because a
  * thread can make calls faster than an event loop takes them. Thread-safe.
  */
 final class CallMemory {
-  static final CallMemory UNCOUNTED = new CallMemory(null, null, 0);
+  static final CallMemory UNCOUNTED = new CallMemory(null, null, null);
 
   /** What all clients of a Vert.x instance share. */
   static final class ClientsMemory implements Shareable {
@@ -26,16 +27,16 @@ final class CallMemory {
     }
 
     /** Returns null if there is no room. */
-    CallMemory take(String object, long bytes) {
-      if (!all.admits(bytes, ofReserve.getOrDefault(object, 0L))) {
+    CallMemory take(String object, Load load) {
+      if (!all.admits(load, ofReserve.getOrDefault(object, 0L))) {
         return null;
       }
-      all.add(bytes);
+      all.add(load);
       boolean usesReserve = all.isFull();
       if (usesReserve) {
-        ofReserve.merge(object, bytes, Long::sum);
+        ofReserve.merge(object, load.bytes(), Long::sum);
       }
-      return new CallMemory(this, usesReserve ? object : null, bytes);
+      return new CallMemory(this, usesReserve ? object : null, load);
     }
 
     HoldfastException refusal(String call) {
@@ -45,26 +46,27 @@ final class CallMemory {
 
   private final ClientsMemory shared;
   private final String reservedFor; // null unless it is part of the reserve
-  private final AtomicLong bytes;
+  private final AtomicReference<Load> load; // null when it is freed
 
-  private CallMemory(ClientsMemory shared, String reservedFor, long bytes) {
+  private CallMemory(ClientsMemory shared, String reservedFor, Load load) {
     this.shared = shared;
     this.reservedFor = reservedFor;
-    this.bytes = new AtomicLong(bytes);
+    this.load = new AtomicReference<>(load);
   }
 
   /** Returns 0 if the call is not counted, or no longer. */
   long bytes() {
-    return bytes.get();
+    Load now = load.get();
+    return now == null ? 0 : now.bytes();
   }
 
   /** Has no effect the second time. */
   void free() {
-    long freed = shared == null ? 0 : bytes.getAndSet(0);
-    if (freed > 0) {
-      shared.all.add(-freed);
+    Load freed = shared == null ? null : load.getAndSet(null);
+    if (freed != null) {
+      shared.all.remove(freed);
       if (reservedFor != null) {
-        shared.ofReserve.compute(reservedFor, (object, had) -> had == freed ? null : had - freed);
+        shared.ofReserve.compute(reservedFor, (object, had) -> had == freed.bytes() ? null : had - freed.bytes());
       }
     }
   }

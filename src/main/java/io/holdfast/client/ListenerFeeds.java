@@ -17,6 +17,7 @@ final class ListenerFeeds {
 
   final CallMaker calls;
   private final Map<String, ListenerFeed> byObject = new HashMap<>();
+  private final NoticeLog noticeLog = new NoticeLog();
   private long lastId;
   private volatile boolean isClosed;
   private volatile Handler<ListenerNotice> handler;
@@ -61,10 +62,13 @@ final class ListenerFeeds {
     if (calls.isVertxClosing()) {
       return;
     } else if (own == null) {
-      log.warn(notice.kind() == ListenerNotice.Kind.ENDED
-          ? "a listener of '{}' has ended: {}. To react to this, call objects.onListenerNotice()"
-          : "a listener of '{}' may have missed events: {}. To read the object's state again then, call "
-              + "objects.onListenerNotice()", notice.object(), notice.reason());
+      if (noticeLog.admits(notice, calls.nowMs())) {
+        log.warn((notice.kind() == ListenerNotice.Kind.ENDED
+            ? "a listener of '{}' has ended: {}. To react to this, call objects.onListenerNotice()"
+            : "a listener of '{}' may have missed events: {}. To read the object's state again then, call "
+                + "objects.onListenerNotice()") + ". Similar warnings are left out for a minute", notice.object(),
+            notice.reason());
+      }
       return;
     }
     try {

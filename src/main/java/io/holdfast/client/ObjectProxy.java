@@ -161,7 +161,8 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   boolean meansSameAs(Object proxy) {
     ReferenceHandler handler = ReferenceHandler.behind(proxy);
     if (!((handler instanceof BlockingClient.Wrapper its ? its.operations().handler() : handler)
-        instanceof ObjectProxy other) || !isValue() || !other.isValue()) {
+        instanceof ObjectProxy other) || !isValue() || !other.isValue() || keepsIdentity() || other.keepsIdentity()
+        || !terms.effect().equals(other.terms.effect())) {
       return false;
     }
     RefValue mine = reference.found().result();
@@ -174,6 +175,10 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
         && calls.namespace().equals(other.calls.namespace());
   }
 
+  private boolean keepsIdentity() {
+    return calls.comparesByIdentity && reference.receivedAs() == null;
+  }
+
   private boolean meansName() {
     return reference.isByName() || reference.found().succeeded()
         && reference.found().result().incarnation() == CallTarget.ANY;
@@ -181,8 +186,9 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
 
   /** The proxy that makes an anonymous object learns its name only later. */
   int hashOfName() {
-    return Names.isAnonymous(reference.name()) && ReferenceNames.childIn(reference.name()) == null ? 0
-        : reference.name().hashCode();
+    return keepsIdentity() ? System.identityHashCode(this) : terms.effect().hashCode()
+        + (Names.isAnonymous(reference.name()) && ReferenceNames.childIn(reference.name()) == null ? 0
+            : reference.name().hashCode());
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.model.Call;
-import io.holdfast.model.call.WaitingBytes;
+import io.holdfast.model.call.WaitingBytes.Load;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.Set;
 /** The calls of one object that have given up its turn, and whose methods have not finished. */
 final class OverlappingCalls {
   private final ObjectLimits limits;
-  private final Map<Call, Long> bytesOf = new LinkedHashMap<>();
+  private final Map<Call, Load> bytesOf = new LinkedHashMap<>();
   private final Map<CallNumber, Call> numbered = new HashMap<>();
   private long bytes;
 
@@ -28,15 +28,16 @@ final class OverlappingCalls {
     if (bytesOf.size() >= limits.getParkedCalls()) {
       throw new Unavailable(call + " did not run: " + bytesOf.size() + " calls of its object have not finished, the "
           + "limit; try again later");
-    } else if (!bytesOf.isEmpty() && !limits.queuedBytes.admits(WaitingBytes.of(call.arguments()), bytes)) {
+    } else if (!bytesOf.isEmpty() && !limits.queuedBytes.admits(Load.of(call.arguments()), bytes)) {
       throw limits.queuedBytes.refusal(call.toString(), "its host");
     }
   }
 
   void add(Call call) {
-    long its = WaitingBytes.of(call.arguments());
+    Load its = Load.of(call.arguments());
     bytesOf.put(call, its);
-    count(its);
+    bytes += its.bytes();
+    limits.queuedBytes.add(its);
     if (call.caller().repeatable()) {
       numbered.put(numberOf(call), call);
     }
@@ -44,17 +45,13 @@ final class OverlappingCalls {
 
   /** Returns whether it was here. */
   boolean remove(Call call) {
-    Long its = bytesOf.remove(call);
+    Load its = bytesOf.remove(call);
     if (its != null) {
-      count(-its);
+      bytes -= its.bytes();
+      limits.queuedBytes.remove(its);
       numbered.remove(numberOf(call));
     }
     return its != null;
-  }
-
-  private void count(long more) {
-    bytes += more;
-    limits.queuedBytes.add(more);
   }
 
   /** Null unless the call repeats one of these. */

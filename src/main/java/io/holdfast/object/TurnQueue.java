@@ -9,7 +9,7 @@ import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.Sender;
-import io.holdfast.model.call.WaitingBytes;
+import io.holdfast.model.call.WaitingBytes.Load;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,7 +113,7 @@ final class TurnQueue {
     } else if (joinsQueued(call)) {
       return;
     }
-    long its = WaitingBytes.of(call.arguments());
+    Load its = Load.of(call.arguments());
     HoldfastException full = lackOfRoom(call, its);
     // A quick object is behind only because it gives way, and must not refuse a burst for that.
     boolean catchesUp = full != null && !turning && !isHeld() && !isPaused() && slice != null && !slice.isSlow();
@@ -150,7 +150,7 @@ final class TurnQueue {
     return joins;
   }
 
-  private HoldfastException lackOfRoom(Call call, long its) {
+  private HoldfastException lackOfRoom(Call call, Load its) {
     ObjectLimits limits = live.host.limits();
     if (size() - givenUp >= limits.getQueuedCalls() && (slice == null || turning || isHeld() || isPaused())) {
       return new Unavailable("'" + live.name + "' has " + (size() - givenUp) + " queued calls, the limit; try again "
@@ -343,7 +343,7 @@ final class TurnQueue {
 
   /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
   void repeatAfter(PageFault fault, Call call) {
-    runFirstAfter(fault, new QueuedCall(call, 0));
+    runFirstAfter(fault, new QueuedCall(call, Load.NONE));
   }
 
   /** Holds all turns back until the disk has answered. Then this one runs first, unless the disk has failed. */
@@ -441,15 +441,16 @@ final class TurnQueue {
   private final class QueuedCall implements Runnable {
     private final Call call;
     private final long sinceMs = live.host.clock().nowMs();
-    private final long itsBytes;
+    private final Load load;
     private boolean hasLeft; // to run, or with a refusal
     private boolean mayPass; // a pause
     private Clock.Timer deadline;
 
-    QueuedCall(Call call, long itsBytes) {
+    QueuedCall(Call call, Load load) {
       this.call = call;
-      this.itsBytes = itsBytes;
-      count(itsBytes);
+      this.load = load;
+      bytes += load.bytes();
+      live.host.limits().queuedBytes.add(load);
       if (call.caller().repeatable() && call.sender() instanceof Sender.Client && !(call instanceof JoinCall)) {
         numbered = numbered == null ? new HashMap<>(4) : numbered;
         numbered.put(OverlappingCalls.numberOf(call), call);
@@ -459,11 +460,6 @@ final class TurnQueue {
           live.host.run(this::cancel);
         }
       });
-    }
-
-    private void count(long more) {
-      bytes += more;
-      live.host.limits().queuedBytes.add(more);
     }
 
     /**
@@ -537,7 +533,8 @@ final class TurnQueue {
 
     private void leave() {
       hasLeft = true;
-      count(-itsBytes);
+      bytes -= load.bytes();
+      live.host.limits().queuedBytes.remove(load);
       if (numbered != null) {
         numbered.remove(OverlappingCalls.numberOf(call), call);
       }

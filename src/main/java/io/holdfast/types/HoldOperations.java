@@ -1,10 +1,13 @@
 package io.holdfast.types;
 
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.Wait;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -18,8 +21,8 @@ import java.util.Optional;
  *
  * <p>The host measures leases on its own clock, from when it gives or renews a hold. The Java client measures them from
  * when it sent the call, and 1 % and up to 100 ms shorter, because clocks drift and timers are late. So {@link
- * #lost(Grant)} completes before anybody else can have the lock, even if the network is silent. A host that takes over
- * an object starts all leases again, in full.
+ * #whenEnded(Grant)} completes before anybody else can have the lock, even if the network is silent. A host that takes
+ * over an object starts all leases again, in full.
  */
 public interface HoldOperations {
   /** The default lease of {@code lease} and {@code renew}, in milliseconds. */
@@ -53,11 +56,28 @@ public interface HoldOperations {
   }
 
   /**
-   * Completes when the hold has ended, or may have ended because the host is silent: {@code
-   * lock.lost(grant).onSuccess(how -> stopWork())}.
+   * Completes when the hold has ended, or may have ended because the host is silent. Fails if the lock itself is gone,
+   * so prefer {@link #whenEnded(Grant)}, which never fails.
    */
   default Future<HoldEnd> lost(Grant grant) {
     return lost(grant.token(), Wait.forever()).map(Optional::orElseThrow);
+  }
+
+  /**
+   * Completes as soon as you may not have the hold any more, whatever the cause, and never fails: {@code
+   * lock.whenEnded(grant).onSuccess(how -> stopWork())}. Release the lock afterwards, in case you still have it.
+   *
+   * @return "released", "expired", "session_ended", "dropped" if the lock itself is gone, as when its node has died, or
+   *     "unknown" if the host could not be asked
+   */
+  default Future<String> whenEnded(Grant grant) {
+    return whenEnded(grant.token());
+  }
+
+  /** As {@link #whenEnded(Grant)}, for the hold with this token. */
+  default Future<String> whenEnded(long token) {
+    return lost(token, Wait.forever()).map(how -> how.orElseThrow().name().toLowerCase(Locale.ROOT))
+        .otherwise(why -> why instanceof ObjectGone || why instanceof NoSuchObject ? "dropped" : "unknown");
   }
 
   /** As {@link #renew(long)}. */

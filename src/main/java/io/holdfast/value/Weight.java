@@ -50,6 +50,15 @@ public final class Weight {
         ? AROUND_VALUE + own(value) : new Scale(Integer.MAX_VALUE, AROUND_VALUE).add(value);
   }
 
+  /** Passes on the value and all that it contains, however deep. A part comes as often as it is reached. */
+  public static void forEachPart(Value value, Consumer<Value> each) {
+    Deque<Value> unopened = new ArrayDeque<>(4);
+    for (Value next = value; next != null; next = unopened.poll()) {
+      each.accept(next);
+      References.parts(next, unopened::push);
+    }
+  }
+
   /** Adds up values with little recursion, because they may be nested deeper than the stack allows. */
   private static final class Scale implements Consumer<Value> {
     private static final int MOST_RECURSION = 8;

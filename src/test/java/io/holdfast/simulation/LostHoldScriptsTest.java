@@ -10,8 +10,10 @@ import io.holdfast.kit.Seeds;
 import io.holdfast.model.Wait;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.types.Grant;
+import io.holdfast.types.Grant;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.types.HoldOperations;
+import io.holdfast.types.LockOperations;
 import io.holdfast.types.SharedLock;
 import io.holdfast.types.SharedRLock;
 import io.holdfast.types.SharedRwLock;
@@ -148,6 +150,34 @@ class LostHoldScriptsTest {
       cluster.network.isolate(at.machine, Wire.DROPS);
       cluster.world.until("the next holders", OUTAGE_MS, () -> successions.stream().allMatch(Future::succeeded));
       assertThat(losses).allMatch(lost -> Optional.of(HoldEnd.SESSION_ENDED).equals(lost.result()));
+    });
+  }
+
+  @Test
+  void holderHearsThatItsLockHasDiedWithItsNode() {
+    MemoryScene.script(scene -> {
+      SimulatedHost at = scene.host(0);
+      SharedObjects objects = scene.world.await("a client",
+          at.ask(host -> Future.succeededFuture(SharedObjects.over(host.vertx(), DirectPath.to(host)))));
+      List<Future<String>> ends = new ArrayList<>();
+      List<Future<?>> losses = new ArrayList<>();
+      for (String type : List.of("lock", "rlock", "condition")) {
+        scene.create(2, type, type);
+        LockOperations lock = scene.world.await("a proxy", at.ask(host -> Future.succeededFuture(
+            type.equals("lock") ? objects.lock(type) : type.equals("rlock") ? objects.rlock(type)
+                : objects.condition(type))));
+        Grant grant = scene.world.await("the lock", at.ask(host -> lock.lease(0, Wait.forever()))).orElseThrow();
+        ends.add(at.ask(host -> lock.whenEnded(grant)));
+        losses.add(at.ask(host -> lock.lost(grant)));
+      }
+      scene.world.run(3_000);
+      assertThat(ends).noneMatch(Future::isComplete);
+
+      scene.kill(scene.host(2));
+      scene.world.run(OUTAGE_MS);
+
+      assertThat(ends).extracting(Future::result).isSubsetOf("dropped", "unknown");
+      assertThat(losses).as("the released behaviour").allMatch(Future::failed);
     });
   }
 

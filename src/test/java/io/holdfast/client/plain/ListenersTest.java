@@ -255,6 +255,23 @@ class ListenersTest extends WithHost {
   }
 
   @Test
+  void manyListenersThatEndTogetherCauseOneWarning() {
+    SharedObjects unheeding = connect(port);
+    Feed same = unheeding.existing(Feed.class, name);
+    await(Future.all(IntStream.range(0, 100).mapToObj(i -> same.addListener(text -> heard.add(i))).toList()));
+    String next = share(new News());
+    await(unheeding.existing(Feed.class, next).addListener(heard::add));
+    try (LogLines lines = new LogLines("io.holdfast.client.ListenerFeeds").quiet()) {
+      for (String each : List.of(name, next)) {
+        await(objects.drop(each));
+        until("a warning", () -> lines.messages().stream().anyMatch(line -> line.contains("'" + each + "' has ended")));
+      }
+      assertThat(lines.messages()).hasSize(2);
+    }
+    await(unheeding.close());
+  }
+
+  @Test
   void aListenerEndsWithItsObject() {
     await(feed.addListener(heard::add));
     await(objects.drop(name));

@@ -21,15 +21,21 @@ import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A call that is told that it did not run has not, even if it was sent twice. */
 class QueuedCallsTest extends HostPerTest {
   private final Desk desk = new Desk();
   private String session;
+
+  public record Letter(int number, List<String> pages) {
+  }
 
   public static class Desk {
     private final Promise<Void> opened = Promise.promise();
@@ -40,6 +46,10 @@ class QueuedCallsTest extends HostPerTest {
     }
 
     public int serve(String load) {
+      return ++served;
+    }
+
+    public int file(Letter letter) {
       return ++served;
     }
   }
@@ -90,7 +100,7 @@ class QueuedCallsTest extends HostPerTest {
     String load = "x".repeat(1 << 20);
     Semaphore gate = new Semaphore(0);
     ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(gate::acquireUninterruptibly));
-    List<Future<Value>> calls = Stream.generate(() -> objects.call("desk", "serve", load))
+    List<Future<Value>> calls = Stream.generate(() -> objects.call("desk", "serve", new String(load)))
         .limit(Runtime.getRuntime().maxMemory() / 3 / load.length()).toList();
     Throwable last = calls.get(calls.size() - 1).cause();
     gate.release(Integer.MAX_VALUE);
@@ -98,6 +108,24 @@ class QueuedCallsTest extends HostPerTest {
     assertThat(last).isInstanceOf(Unavailable.class).hasMessageContaining("its caller");
     await(Future.join(calls).otherwiseEmpty());
     await(Future.all(Stream.generate(() -> objects.call("desk", "serve", load)).limit(calls.size() / 2).toList()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"serve", "file"})
+  void aTextThatManyCallsShareCountsOnceAtTheirCallerAndAtTheirHost(String operation) {
+    String load = "x".repeat(1 << 20);
+    objects.call("desk", "pause");
+    Semaphore gate = new Semaphore(0);
+    ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(gate::acquireUninterruptibly));
+    List<Future<Value>> calls = IntStream.range(0, (int) (Runtime.getRuntime().maxMemory() / 3 / load.length()))
+        .mapToObj(i -> objects.call("desk", operation, operation.equals("serve") ? load : new Letter(i, List.of(load))))
+        .toList();
+    gate.release(Integer.MAX_VALUE);
+    failureOf(objects.call("desk", "serve", Arguments.none(), Duration.ZERO)); // so the calls before it are queued
+    desk.opened.complete();
+
+    await(Future.all(calls));
+    assertThat(desk.served).isEqualTo(calls.size());
   }
 
   @Test
@@ -117,7 +145,7 @@ class QueuedCallsTest extends HostPerTest {
     Stream.of("desk", "other").forEach(name -> objects.call(name, "pause"));
 
     List<Future<Value>> calls = LongStream.rangeClosed(1, fitting + 1)
-        .mapToObj(number -> serve(number, Call.NO_DEADLINE, load).answer()).toList();
+        .mapToObj(number -> serve(number, Call.NO_DEADLINE, new String(load)).answer()).toList();
 
     assertThat(failureOf(calls.get((int) fitting))).isInstanceOf(Unavailable.class).hasMessageContaining("its host");
     Future<Value> small = objects.call("other", "serve", load);

@@ -1,0 +1,32 @@
+package io.holdfast.client;
+
+import java.util.Locale;
+import org.slf4j.LoggerFactory;
+
+/** Reads the settings that keep the behaviour of an earlier version, for a client that connects now. */
+final class EarlierRules {
+  private EarlierRules() {
+  }
+
+  /** Whether it withdraws the calls that its program gives up. */
+  static boolean withdraws() {
+    return !isSet("waits", "0.6", "let calls continue after a timeout") && CallFutures.EXTENSIBLE;
+  }
+
+  /** Whether each proxy that its program asks for equals only itself. */
+  static boolean comparesByIdentity() {
+    return isSet("proxies", "0.7", "let each proxy equal only itself");
+  }
+
+  private static boolean isSet(String name, String version, String purpose) {
+    String property = "holdfast." + name;
+    String variable = "HOLDFAST_" + name.toUpperCase(Locale.ROOT);
+    String setting = System.getProperty(property, System.getenv().getOrDefault(variable, ""));
+    if (!setting.isEmpty() && !setting.equals(version)) {
+      LoggerFactory.getLogger(SharedObjects.class).warn("The system property {} or the environment variable {} is "
+          + "'{}', which has no effect. Set it to {} to {}, or remove it", property, variable, setting, version,
+          purpose);
+    }
+    return setting.equals(version);
+  }
+}

@@ -1,0 +1,89 @@
+package io.holdfast.client.plain;
+
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.client.SharedObjects;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Proxies as keys and as arguments. */
+class DerivedProxiesTest extends WithHost {
+  public interface Till {
+    Future<Integer> pay(int amount);
+
+    Future<Void> payLike(Till other);
+  }
+
+  public static class CashTill {
+    private int sum;
+
+    public int pay(int amount) {
+      return sum += amount;
+    }
+
+    public void payLike(Till other) {
+      sum++;
+    }
+  }
+
+  @Test
+  void proxiesAreEqualOnlyIfTheirCallsHaveTheSameEffect() {
+    String name = share(new CashTill());
+    Till till = objects.existing(Till.class, name);
+    Future<Void> signal = Promise.<Void>promise().future();
+    Future<Void> otherSignal = Promise.<Void>promise().future();
+    List<Supplier<Till>> kinds = List.of(() -> objects.existing(Till.class, name),
+        () -> objects.idempotent(till, "invoice 1"), () -> objects.idempotent(till, "invoice 2"),
+        () -> objects.guarded(till, "lock", 1), () -> objects.guarded(till, "lock", 2),
+        () -> objects.guarded(till, "other", 1),
+        () -> objects.guarded(objects.idempotent(till, "invoice 1"), "lock", 1),
+        () -> objects.cancelledBy(till, signal), () -> objects.cancelledBy(till, otherSignal));
+
+    for (Supplier<Till> one : kinds) {
+      for (Supplier<Till> other : kinds) {
+        assertThat(one.get().equals(other.get())).isEqualTo(one == other);
+      }
+      assertThat(new HashSet<>(List.of(one.get(), objects.within(one.get(), Duration.ofSeconds(1))))).hasSize(1);
+    }
+  }
+
+  @Test
+  void withTheSettingOfTheEarlierVersionAProxyEqualsOnlyItself() {
+    String name = share(new CashTill());
+    System.setProperty("holdfast.proxies", "0.7");
+    SharedObjects earlier;
+    try {
+      earlier = connect(port);
+    } finally {
+      System.clearProperty("holdfast.proxies");
+    }
+    Till till = earlier.existing(Till.class, name);
+
+    assertThat(new HashSet<>(List.of(till, till, earlier.existing(Till.class, name),
+        earlier.within(till, Duration.ofSeconds(1))))).hasSize(3);
+    await(earlier.close());
+  }
+
+  @Test
+  void closeSendsTheCallsThatWaitForTheProxiesThatTheyPass() {
+    String name = share(new CashTill());
+    SharedObjects leaving = connect(port);
+    Till till = leaving.existing(Till.class, name);
+    await(till.pay(0));
+
+    await(vertx().deployVerticle(context -> { // on the only event loop, so no answer comes in between
+      till.payLike(leaving.existing(Till.class, name));
+      till.pay(10);
+      return leaving.close();
+    }));
+
+    until("both calls", () -> await(objects.existing(Till.class, name).pay(0)) == 11);
+  }
+}
