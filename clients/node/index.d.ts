@@ -394,11 +394,19 @@ export interface Listened<K, V> {
 export interface Hold {
   readonly lock: string;
   readonly token: number;
-  /** Is aborted when the lock is lost. */
+  /** Is aborted as soon as you may not hold the lock any more, also if it is gone with its node. */
   readonly signal: AbortSignal;
 }
 
-export interface Exclusive {
+export interface Holder {
+  /**
+   * Resolves as soon as you may not have the hold with this token any more, and never rejects. 'dropped' says that the
+   * lock itself is gone, as when its node has died. After 'unknown', release the lock, in case you still have it.
+   */
+  whenEnded(token: number): Promise<'released' | 'expired' | 'session_ended' | 'dropped' | 'unknown'>;
+}
+
+export interface Exclusive extends Holder {
   /**
    * Acquires the lock, or one permit, runs the function and releases it. Rejects with NotOwner if the lock was lost
    * meanwhile. Tasks that run at the same time need a proxy each of an rlock or a condition: its holder can acquire it
@@ -407,7 +415,7 @@ export interface Exclusive {
   using<T>(work: (hold: Hold) => T | Promise<T>): Promise<T>;
 }
 
-export interface ReadersAndWriter {
+export interface ReadersAndWriter extends Holder {
   /** Runs the function while nobody writes. */
   usingRead<T>(work: (hold: Hold) => T | Promise<T>): Promise<T>;
   /** Runs the function while nobody else reads or writes. */

@@ -9,6 +9,8 @@ const FIRST_RETRY_MS = 50;
 const LONGEST_RETRY_MS = 2_000;
 const MOST_REFUSALS = 3;
 const MOST_CLASSES = 1_000;
+const WARNING_PERIOD_MS = 60_000;
+const MOST_WARNINGS = 10; // in a period
 const TRANSIENT = new Set(['Unavailable', 'Unknown', 'Timeout', 'Cancelled']);
 const WHY_MISSED = 'the object has restarted or moved to another host, or the listener was too slow, or an event '
   + 'could not be sent';
@@ -199,12 +201,23 @@ class Inbox {
   }
 }
 
-/** @param {{object: string, kind: string, reason: string}} notice */
-function warn({ object, kind, reason }) {
-  const what = kind === 'ended' ? `has ended: ${reason}. Pass it again`
-    : `may have missed events: ${reason}. Read the object's state again`;
-  process.emitWarning(`a listener of '${object}' ${what}; onListenerNotice tells your program when to do that`,
-    { code: 'HOLDFAST_LISTENER' });
+/** Makes a function that warns of a few notices. A restart can end thousands of listeners, most of them used up. */
+function noticeLog() {
+  const logged = new Set();
+  let periodEndMs = 0;
+  return ({ object, kind, reason }) => {
+    if (performance.now() >= periodEndMs) {
+      logged.clear();
+      periodEndMs = performance.now() + WARNING_PERIOD_MS;
+    }
+    const key = `${kind} ${object}`;
+    if (logged.size >= MOST_WARNINGS || logged.has(key)) return;
+    logged.add(key);
+    const what = kind === 'ended' ? `has ended: ${reason}. Pass it again`
+      : `may have missed events: ${reason}. Read the object's state again`;
+    process.emitWarning(`a listener of '${object}' ${what}; onListenerNotice tells your program when to do that. `
+      + 'Similar warnings are left out for a minute', { code: 'HOLDFAST_LISTENER' });
+  };
 }
 
 /** The listeners that one client has passed to objects. */
@@ -213,6 +226,7 @@ class Listeners {
   #inboxes = new Map(); // by the name of the root object
   #classes = new Map(); // what $listeners has answered
   #lastId = 0;
+  #warn = noticeLog();
 
   /** @type {((notice: object) => unknown) | undefined} */
   onNotice;
@@ -272,8 +286,8 @@ class Listeners {
     const isObject = methods.some((name) => methodOf(listener, name));
     if (!isObject && (places.length === 0 || typeof listener !== 'function')) return undefined;
     const root = rootOf(at.name);
-    const inbox = this.#inboxes.get(root)
-      ?? new Inbox(this.#session, root, (notice) => (this.onNotice ?? warn)(notice), () => this.#inboxes.delete(root));
+    const notify = (notice) => (this.onNotice ?? this.#warn)(notice);
+    const inbox = this.#inboxes.get(root) ?? new Inbox(this.#session, root, notify, () => this.#inboxes.delete(root));
     this.#inboxes.set(root, inbox);
     const known = inbox.passing(listener, () => ++this.#lastId);
     known.isFunction ||= !isObject;

@@ -6,6 +6,8 @@ const { rootOf } = require('./listeners.js');
 const { encodeTentatively, encode } = require('./values.js');
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
+/** The calls that still wait when the client closes may need these for their arguments. */
+const LOOK_UPS = new Set(['find', 'create']);
 
 /** @type {Outgoing | undefined} the arguments that are being encoded */
 let encoding;
@@ -69,16 +71,17 @@ class Outgoing {
    * @param {import('./listeners.js').Listeners} listeners
    * @param {{at: any, op: string}} call
    * @param {object[]} passes gets the listeners that the call passes
+   * @param {(question: Promise<void>) => Promise<boolean>} isAnswered false if the client cannot wait any longer
    * @returns {Promise<string>} the text without stand-ins
    */
-  async complete(listeners, { at, op }, passes) {
+  async complete(listeners, { at, op }, passes, isAnswered) {
     let { text } = this;
     const fill = (standIn, part) => {
       text = text.replace(`"${standIn}"`, () => part);
     };
     for (const [standIn, { value, position, asData }] of this.#candidates ?? []) {
-      while (!listeners.places(at, op)) await listeners.learn(at);
-      const places = listeners.places(at, op).filter((place) => place.position === position);
+      for (let mayAsk = true; mayAsk && !listeners.places(at, op);) mayAsk = await isAnswered(listeners.learn(at));
+      const places = (listeners.places(at, op) ?? []).filter((place) => place.position === position);
       const pass = listeners.pass(at, value, places);
       if (pass) {
         passes.push(pass);
@@ -116,6 +119,8 @@ function whyNoListener(op, position, places) {
 class Outbox {
   #session;
   #last = new Map(); // by the name of a root object: resolves when its latest waiting call has left
+  #questions = new Set(); // each function ends the wait for an answer
+  #isOverdue = false;
 
   /** @param {any} session */
   constructor(session) {
@@ -128,6 +133,9 @@ class Outbox {
    * @returns {Promise<unknown>} its result
    */
   send(call, outgoing) {
+    if (this.#session.isClosing && !(call.name === '' && LOOK_UPS.has(call.op))) {
+      return Promise.reject(new errors.Unavailable('this client is closed'));
+    }
     const earlier = this.#last.size === 0 ? undefined : this.#last.get(rootOf(call.name));
     if (!earlier && outgoing.isComplete) return this.#session.call(call);
     return new Promise((resolve, reject) => {
@@ -138,6 +146,36 @@ class Outbox {
       left.then(() => this.#last.get(root) === left && this.#last.delete(root));
     });
   }
+
+  get isEmpty() {
+    return this.#last.size === 0;
+  }
+
+  /**
+   * Resolves when the waiting calls have left. If an object does not say in time what it takes, its arguments are data.
+   *
+   * @param {number} longestMs
+   */
+  flush(longestMs) {
+    return new Promise((resolve) => {
+      const late = setTimeout(() => {
+        this.#isOverdue = true;
+        this.#questions.forEach((giveUp) => giveUp());
+        setImmediate(resolve);
+      }, longestMs);
+      Promise.all(this.#last.values()).then(() => {
+        clearTimeout(late);
+        resolve();
+      });
+    });
+  }
+
+  #isAnswered = (question) => new Promise((resolve, reject) => {
+    const giveUp = () => resolve(false);
+    this.#questions.add(giveUp);
+    question.then(() => resolve(true), reject).finally(() => this.#questions.delete(giveUp));
+    if (this.#isOverdue) giveUp();
+  });
 
   async #sendAfter(earlier, call, outgoing, resolve, reject) {
     const madeMs = performance.now();
@@ -152,7 +190,7 @@ class Outbox {
     const timer = call.timeout <= LONGEST_TIMER_MS ? setTimeout(late, call.timeout) : undefined;
     try {
       await earlier;
-      if (!isGivenUp) call.args = await outgoing.complete(this.#session.listeners, call, passes);
+      if (!isGivenUp) call.args = await outgoing.complete(this.#session.listeners, call, passes, this.#isAnswered);
     } catch (error) {
       call.giveUp(error instanceof errors.Unknown
         ? new errors.Unavailable(`${call.op} did not run, so you can repeat it: ${error.message}`) : error);

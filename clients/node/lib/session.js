@@ -55,7 +55,8 @@ class Session {
   #lastHeardMs;
   #ticker;
   #goodbye; // tells what the program had received when the session was lost or closed
-  #closing; // a promise
+  #closed; // what close() returns
+  #closing; // a promise, from when the outbox is empty
   #finish; // completes it
   #isClosed = false; // it is complete
   #dismissed = false; // the host has ended the session, as asked
@@ -158,7 +159,7 @@ class Session {
 
   /** Whether close() was called. */
   get isClosing() {
-    return this.#closing !== undefined;
+    return this.#closed !== undefined || this.#closing !== undefined;
   }
 
   /** How long calls wait for a host, in milliseconds. */
@@ -576,6 +577,12 @@ class Session {
 
   /** Ends the session: the host releases what it holds, and cancels its waiting calls. */
   close() {
+    this.#closed ??= this.outbox.isEmpty || !this.#link ? this.#leave()
+      : this.outbox.flush(GOODBYE_MS).then(() => this.#leave());
+    return this.#closed;
+  }
+
+  #leave() {
     if (!this.#closing) {
       this.#goodbye = goodbye(this.#numbers);
       this.#closing = new Promise((resolve) => {

@@ -103,6 +103,12 @@ define('topic', 'follow', async function* follow(from, { skipLost } = {}) {
   }
 });
 
+/** Resolves as soon as the holder may not have the hold with this token any more, and never rejects. */
+function whenEnded(token) {
+  return this.lost(token).catch((error) => (
+    error instanceof errors.ObjectGone || error instanceof errors.NoSuchObject ? 'dropped' : 'unknown'));
+}
+
 /**
  * Runs `work` while it holds the lock. It gets the lock's name and fencing token, for `with({ guard })`, and a signal
  * that is aborted when the lock is lost. Rejects with NotOwner if that happened.
@@ -120,9 +126,11 @@ function using(leaseName, releaseName) {
     const asked = new Promise((resolve) => {
       ask = resolve;
     });
-    holder.with({ asked }).lost(token).then((how) => {
+    let end;
+    holder.with({ asked, pinned: true }).whenEnded(token).then((how) => {
+      end = how;
       if (how !== 'released') lost.abort(new errors.NotOwner(`the lock '${name}' was lost: ${how}`));
-    }, () => {}); // this client was closed
+    });
     const hold = {
       lock: name,
       token,
@@ -139,6 +147,7 @@ function using(leaseName, releaseName) {
       await releaser[CALL](release, []).catch(() => {}); // the first error counts
       throw error;
     }
+    if (end === 'unknown') await releaser[CALL](release, []).catch(() => {}); // it may still be held
     lost.signal.throwIfAborted();
     await releaser[CALL](release, []);
     return result;
@@ -147,7 +156,9 @@ function using(leaseName, releaseName) {
 
 for (const type of ['lock', 'rlock', 'condition', 'semaphore', 'bounded_semaphore']) {
   define(type, 'using', using('lease', 'release'));
+  define(type, 'whenEnded', whenEnded);
 }
+define('rwlock', 'whenEnded', whenEnded);
 define('rwlock', 'usingRead', using('lease_read', 'release_read'));
 define('rwlock', 'usingWrite', using('lease_write', 'release_write'));
 

@@ -6,7 +6,7 @@ import { connect, errors, Reference } from '../index.js';
 import links from '../lib/link.js';
 import { KEY, ScriptedHost } from './scripted-host.mjs';
 
-/** `next(op)` is the next call that has come, which must be of this operation. */
+/** `next(op)` is the next call that has come, which must be of this operation if one is given. */
 async function begin(t) {
   const emitter = new EventEmitter();
   const calls = on(emitter, 'call');
@@ -15,9 +15,9 @@ async function begin(t) {
   t.after(() => client.close().then(() => host.stop()));
   const next = async (op) => {
     const [frame, link] = (await calls.next()).value;
-    assert.equal(frame.body.op, op);
+    if (op) assert.equal(frame.body.op, op);
     return {
-      args: frame.body.args,
+      op: frame.body.op, args: frame.body.args,
       answer: (result) => link.answer(frame, { result }), fail: (code) => link.refuse(frame, code),
     };
   };
@@ -100,4 +100,44 @@ test("a dict's listener names the host that it needs, and gets a gap for what is
 test('a host that cannot return a child is called too old', () => {
   const message = 'it has no public getters or fields; make it a record, or add getters. The operation has run';
   assert.match(links.errorOf({ error: { code: 'Failed', type: 'TypeError', message } }).message, /upgrade the host/);
+});
+
+const BEFORE_CLOSE = {
+  'after the answer': async (next) => (await next('$listeners')).answer({}),
+  'although the object never answers': (next) => next('$listeners'),
+};
+for (const [when, ask] of Object.entries(BEFORE_CLOSE)) {
+  test(`close() sends the calls that ask whether they pass a listener, ${when}`, { timeout: 20_000 }, async (t) => {
+    const { client, next, bell } = await begin(t);
+    const calls = Promise.allSettled([bell.add(new Point()), bell.ring()]);
+    const closed = client.close();
+    await assert.rejects(bell.late(), errors.Unavailable);
+    await ask(next);
+    assert.deepEqual((await next('add')).args, [{ x: 1 }]);
+    await next('ring');
+    await Promise.all([closed, calls]);
+  });
+}
+
+test('many listeners that end together cause one warning', async (t) => {
+  const { next, bell } = await begin(t);
+  const warned = t.mock.method(process, 'emitWarning', () => {});
+  const calls = Promise.all(Array.from({ length: 50 }, () => bell.add(() => {})));
+  (await next('$listeners')).answer(PLACES);
+  (await next('$events')).answer(page(0, []));
+  let poll;
+  for (let i = 0; i <= 50; i++) {
+    const call = await next();
+    if (call.op === 'add') call.answer();
+    else poll = call;
+  }
+  await calls;
+  poll.answer(page(0, []));
+  const last = bell.add(() => {});
+  const both = [await next(), await next()];
+  both.find(({ op }) => op === '$events').answer({ ...page(0, [], []), stream: 'after a restart' });
+  await next('$events');
+  both.find(({ op }) => op === 'add').answer();
+  await last;
+  assert.equal(warned.mock.callCount(), 1);
 });

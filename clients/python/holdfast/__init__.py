@@ -12,8 +12,8 @@ from .actor_proxies import returned as returned
 from .calls import Answer, Fact, State, Successor, batch, guarded, idempotent, watch, within
 from .dict_changes import DictChange as DictChange, DictListening as DictListening
 from .errors import (BadArguments, Broken, Cancelled, Denied, Empty, Failed, Full, Gap, HoldfastError, NoSuchObject,
-                     NoSuchOperation, NotOwner, ObjectGone, RemoteTraceback, ShutDown, StaleToken, Timeout, TooLarge,
-                     Unavailable, Unknown, WrongType)
+                     NoSuchOperation, NotOwner, ObjectGone, Outage, RemoteTraceback, ShutDown, StaleToken, Timeout,
+                     TooLarge, Unavailable, Unknown, WrongType)
 from .holds import Held
 from .listeners import ListenerNotice as ListenerNotice
 from .manager import Manager
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
-    "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Proxy",
+    "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Outage", "Proxy",
     "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
     "Unreadable", "WrongType", "batch", "guarded", "idempotent", "operations_of", "pinned", "watch", "within"]
 

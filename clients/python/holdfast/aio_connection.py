@@ -573,6 +573,13 @@ class Connection:
 
     async def close(self) -> None:
         """Ends the session: the host releases all that it holds. Calls that still wait fail."""
+        try:
+            if not self.closed:
+                await self.listeners.send_all(min(GOODBYE_S, self.settings.patience))
+        finally:
+            await self._close()
+
+    async def _close(self) -> None:
         if self.closed:
             return
         self.closed = True

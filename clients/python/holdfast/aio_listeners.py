@@ -3,9 +3,11 @@ import asyncio
 import contextlib
 import contextvars
 import inspect
+import time
 from collections import deque
 from typing import Any, Callable, Coroutine, Deque, Dict, Optional, Set
 
+from .errors import Unavailable
 from .lanes import root_of
 from .listeners import Listeners, Outgoing, Passing, log_failure
 from .protocol import Call
@@ -57,6 +59,24 @@ class AsyncListeners(Listeners):
         self._waiting[root].append(call)
         return True
 
+    async def send_all(self, seconds: float) -> None:
+        """Before the connection closes. If an object does not say in time what it takes, its arguments are data."""
+        until = time.monotonic() + seconds
+        while self._waiting and self.line.stream is not None and time.monotonic() < until:
+            await asyncio.sleep(0.002)
+        for waiting in self._waiting.values():
+            while waiting:
+                call = waiting.popleft()
+                if isinstance(call.rest, _Unfinished) and (as_data := call.rest.outgoing.as_data):
+                    call.rest = '","args":' + as_data + call.rest
+                try:
+                    if isinstance(call.rest, _Unfinished):
+                        raise Unavailable("%s did not run: this manager was closed" % call)
+                    if not call.done:
+                        self.line.enqueue(call)
+                except Exception as error:
+                    self._fail(call, error)
+
     def expire(self) -> None:
         """Fails the waiting calls whose deadline has passed."""
         for waiting in self._waiting.values():
@@ -71,17 +91,19 @@ class AsyncListeners(Listeners):
     async def _send_waiting(self, root: str) -> None:
         waiting = self._waiting[root]
         while waiting:
-            call = waiting[0]
+            call, rest, failure = waiting[0], waiting[0].rest, None
             try:
-                if isinstance(call.rest, _Unfinished) and not call.done:
+                if isinstance(rest, _Unfinished) and not call.done:
                     passing = Passing()
                     passing.call = call
-                    call.rest = '","args":' + await self.arguments(call.rest.outgoing, passing) + call.rest
-                if not call.done:
+                    rest = '","args":' + await self.arguments(rest.outgoing, passing) + rest
+                if waiting and not call.done:  # otherwise send_all has taken it meanwhile
+                    call.rest = rest
                     self.line.enqueue(call)
             except Exception as error:
-                self._fail(call, error)
-            waiting.popleft()
+                failure = error
+            if waiting:
+                self._fail(waiting.popleft(), failure)
         del self._waiting[root]
 
     async def result(self, answer: Any) -> Any:

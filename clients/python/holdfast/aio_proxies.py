@@ -15,6 +15,7 @@ from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
 from .dict_changes import DictChange, DictListening
+from .equality import effect_of
 from .errors import HoldfastError, NotOwner
 from .holders import Claim
 from .listeners import Outgoing, may_pass_listener
@@ -24,6 +25,7 @@ from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
 from .values import encoded, encoded_named
+from .versions import keeps_proxies_of_0_7
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -476,7 +478,8 @@ class Remote(Proxy):
     def _identity(self) -> Any:
         """Until its object is found, a proxy equals only itself."""
         return getattr(self, "_hashed", None) or (
-            (self._at.name, self._line.settings.addresses) if self._making is None else id(self))
+            id(self) if self._making is not None or keeps_proxies_of_0_7()
+            else (self._at.name, self._line.settings.addresses, effect_of(self._tail)))
 
     def __eq__(self, other: object) -> bool:
         return self._identity() == other._identity() if isinstance(other, Remote) else NotImplemented

@@ -74,11 +74,15 @@ class TooLarge(HoldfastError, ValueError):
     """A limit was exceeded; the message names it, and says so if the call has run."""
 
 
-class Unavailable(HoldfastError, ConnectionError):
+class Outage(HoldfastError, ConnectionError):
+    """Holdfast could not serve the call. Catch this rather than ConnectionError, which a method may raise, too."""
+
+
+class Unavailable(Outage):
     """The call did not run. Trying again later may help."""
 
 
-class Unknown(HoldfastError, ConnectionError):
+class Unknown(Outage):
     """Nobody can know whether the call ran."""
 
 

@@ -52,15 +52,19 @@ class Watched:
         return self._how
 
     def on_lost(self, told: Callable[[str], None]) -> None:
-        """Calls this function with the reason as soon as the lock is lost, even if the host does not answer. It runs on
-        another thread. If you release the lock yourself, it is not called."""
+        """Calls this function with the reason as soon as you may not hold the lock any more: also if the host does not
+        answer, if the lock is gone with its node, or if it is lost already. It runs on another thread. If you release
+        the lock yourself, it is not called."""
         with self._watched:
             self._told.append(told)
             watch, self._is_watched = not self._is_watched, True
-        if watch:
-            self._line.keeper.count(holds=1)
-            self._line.on_lost.append(self._session_lost)
-            self._line.keeper.on_tick.append(self._look)
+            if watch:
+                self._line.keeper.count(holds=1)
+                self._line.on_lost.append(self._session_lost)
+                self._line.keeper.on_tick.append(self._look)
+        if self._how is not None:
+            self._line.keeper.look_at(time.monotonic())
+        elif watch:
             self._ask()
 
     def _ask(self) -> None:
@@ -82,6 +86,8 @@ class Watched:
                 until = min(until, self._line.session.surely_until())
             if until < math.inf:  # the host will not say when a lease ends, and the next tick may be too late
                 self._line.keeper.look_at(min(until, self._until or math.inf))
+        else:
+            self._tell()
 
     def _session_lost(self) -> None:
         self._end("session_ended")
@@ -104,14 +110,19 @@ class Watched:
                 return
             self._how = how
             self._tenure.end()
+        self._tell()
+
+    def _tell(self) -> None:
+        with self._watched:
             told, self._told = self._told, []
             if self._is_watched:
+                self._is_watched = False
                 self._line.on_lost.remove(self._session_lost)
                 self._line.keeper.on_tick.remove(self._look)
                 self._line.keeper.count(holds=-1)
-        if how != "released":
+        if self._how != "released":
             for each in told:
-                each(how)
+                each(str(self._how))
 
 
 class Held(Watched):

@@ -25,6 +25,8 @@ Chosen = Dict[Union[int, str], List[str]]  # the methods of each listener, by th
 POLL_S = 60.0  # the host answers after 20 s at the latest
 MOST_REFUSALS = 3
 MOST_CLASSES = 1_000
+WARNING_PERIOD_S = 60.0
+MOST_WARNINGS = 10  # in a period
 
 
 class ListenerNotice(NamedTuple):
@@ -225,19 +227,31 @@ class _Inbox:
                 await self._owner.deliver(self._root, self._owner.on_notice, notice)
 
 
-def _warn(notice: ListenerNotice) -> None:
-    what = "has ended: %s. Pass it again" if notice.kind == "ended" else \
-        "may have missed events: %s. Read the object's state again"
-    tell("a listener of '%s' %s; on_listener_notice tells your program when to do that", notice.object,
-         what % notice.reason)
+class _NoticeLog:
+    """Warns of a few notices. A restart can end thousands of listeners, most of them used up."""
+
+    def __init__(self) -> None:
+        self._logged: Set[Tuple[str, str]] = set()
+        self._period_end = 0.0
+
+    def __call__(self, notice: ListenerNotice) -> None:
+        if time.monotonic() >= self._period_end:
+            self._logged, self._period_end = set(), time.monotonic() + WARNING_PERIOD_S
+        key = notice.object, notice.kind
+        if len(self._logged) < MOST_WARNINGS and key not in self._logged:
+            self._logged.add(key)
+            what = "has ended: %s. Pass it again" if notice.kind == "ended" else \
+                "may have missed events: %s. Read the object's state again"
+            tell("a listener of '%s' %s; on_listener_notice tells your program when to do that. Similar warnings are "
+                 "left out for a minute", notice.object, what % notice.reason)
 
 
 class Listeners:
     """The listeners of one connection for threads. A subclass has the differences for asyncio."""
 
-    def __init__(self, line: Any, on_notice: Callable[[ListenerNotice], Any] = _warn) -> None:
+    def __init__(self, line: Any, on_notice: Optional[Callable[[ListenerNotice], Any]] = None) -> None:
         self._line = weakref.ref(line)  # without a cycle, a private host ends as soon as its last proxy does
-        self.on_notice = on_notice
+        self.on_notice: Callable[[ListenerNotice], Any] = _NoticeLog() if on_notice is None else on_notice
         self.lock = threading.RLock()  # never held during a call
         self.numbers = itertools.count(1)
         self.inboxes: Dict[str, _Inbox] = {}  # by the name of the root object

@@ -6,6 +6,7 @@ import weakref
 from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
+from .equality import effect_of
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_program
 from .pages import Pages
@@ -218,10 +219,11 @@ class Proxy:
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Proxy) and self._at.name == other._at.name and \
-            self._line.settings.addresses == other._line.settings.addresses
+            self._line.settings.addresses == other._line.settings.addresses and \
+            effect_of(self._tail) == effect_of(other._tail)
 
     def __hash__(self) -> int:
-        return hash(self._at.name)
+        return hash((self._at.name, effect_of(self._tail)))
 
     def __repr__(self) -> str:
         return "<%s '%s' at %s:%d>" % ((type(self).__name__, self._at.name) + self._line.settings.addresses[0])

@@ -2,6 +2,7 @@
 
 An older host neither sends nor forwards the fields `about` and `late`."""
 import functools
+import os
 import re
 from typing import Tuple
 
@@ -10,6 +11,11 @@ from .errors import BadArguments, HoldfastError, ObjectGone
 _UNKNOWN = re.compile(" has no (parameter|option|operation) |^no type is called ")
 _CAME_LATE = re.compile("^this reference means an earlier object "
                         "|' is gone; ask for the name|' was lost with its node, ")
+
+
+def keeps_proxies_of_0_7() -> bool:
+    """Whether a proxy for asyncio equals only itself, and a worker's own exception arrives as a plain Failed."""
+    return os.environ.get("HOLDFAST_PROXIES") == "0.7"
 
 
 @functools.lru_cache(maxsize=None)
