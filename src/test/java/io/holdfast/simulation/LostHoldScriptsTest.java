@@ -10,7 +10,6 @@ import io.holdfast.kit.Seeds;
 import io.holdfast.model.Wait;
 import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.types.Grant;
-import io.holdfast.types.Grant;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.LockOperations;
