@@ -189,7 +189,8 @@ class HouseRulesTest {
   void onlyCodeOfUsersRunsOnThePoolsOfVertx() throws IOException {
     assertThat(classesWith("executeBlocking\\w*\\(|::executeBlocking|blockingHandler\\(|\\.fileSystem\\(\\)"
         + "|[wW]orkerPool\\(\\)|commonPool\\(|parallelStream\\(")).as("use OwnThreads")
-        .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ObjectDeployment", "ObjectVerticle");
+        .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ContextActivity", "ObjectDeployment",
+            "ObjectVerticle");
   }
 
   /** The exceptions read what older versions or other libraries say, or which object an error is about. */

@@ -126,9 +126,29 @@ public final class SharedVerticle implements Deployable {
    * @throws IllegalStateException for any other kind of object
    */
   public SharedVerticle without(String... fields) {
-    Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException("without() is for "
-        + "durable objects, because no others store their fields; leave it out"));
+    Recipe own = requireFields("without");
     return new SharedVerticle(rules, own.withWithout(with(own.without(), fields)));
+  }
+
+  /**
+   * Returns a durable object that stores only these fields. The other fields of their classes come from the factory,
+   * as if they were transient. A class of which no field is named stores all its fields.
+   *
+   * @param fields as for {@link #without}
+   * @throws IllegalArgumentException if no field is given
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle only(String... fields) {
+    Recipe own = requireFields("only");
+    if (fields.length == 0) {
+      throw new IllegalArgumentException("only() names no field; name at least one, or deploy a singleton");
+    }
+    return new SharedVerticle(rules, own.withOnly(with(own.only(), fields)));
+  }
+
+  private Recipe requireFields(String option) {
+    return recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException(option + "() is for "
+        + "durable objects, because no others store their fields; leave it out"));
   }
 
   /**

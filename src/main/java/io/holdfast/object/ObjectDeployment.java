@@ -27,9 +27,13 @@ public final class ObjectDeployment {
   final ContextInternal methods;
   private WorkerExecutor pool; // null unless the deployment has one of its own
 
-  private ObjectDeployment(ContextInternal deployment, EventLoop loop) {
-    turns = like(deployment, ThreadingModel.EVENT_LOOP, loop);
-    methods = deployment.isEventLoopContext() ? turns : like(deployment, deployment.threadingModel(), loop);
+  /** @param activity watches the context of the methods; null for none */
+  private ObjectDeployment(ContextInternal deployment, EventLoop loop, ContextActivity activity) {
+    ContextInternal plain = like(deployment, deployment.threadingModel(), loop);
+    methods = activity == null ? plain : activity.watch(plain);
+    turns = deployment.isEventLoopContext() ? methods : like(deployment, ThreadingModel.EVENT_LOOP, loop);
+    methods.config(); // it is copied at the first use, when the deployment may be gone
+    turns.config();
     String poolName = deployment.deployment().deployment().options().getWorkerPoolName();
     if (poolName != null) { // Vert.x closes a pool with its last user, and a user with the context that has made it
       deployment.owner().createEventLoopContext()
@@ -41,16 +45,14 @@ public final class ObjectDeployment {
     WorkerPool workers = deployment.workerPool();
     ContextBuilder builder = deployment.toBuilder().withThreadingModel(model).withEventLoop(loop)
         .withCloseFuture(resources);
-    ContextInternal own = (model == ThreadingModel.EVENT_LOOP
+    return (model == ThreadingModel.EVENT_LOOP
         ? builder.withWorkerPool(CallbackOrder.startingAfterCaller(workers)) : builder).build();
-    own.config(); // it is copied at the first use, when the deployment may be gone
-    return own;
   }
 
   /** Makes an object that belongs to this deployment. The factory runs in the object's context, too. */
   public static <T extends SharedObject<?>> T make(Context deployment, Supplier<T> factory) {
     ObjectDeployment own = new ObjectDeployment((ContextInternal) deployment,
-        ((ContextInternal) deployment).nettyEventLoop());
+        ((ContextInternal) deployment).nettyEventLoop(), null);
     ContextInternal outer = own.turns.beginDispatch();
     try {
       T object = factory.get();
@@ -67,9 +69,13 @@ public final class ObjectDeployment {
     }
   }
 
-  /** Makes the contexts for one instance of an object that runs already, on the event loop of that object. */
-  public static ObjectDeployment beside(ContextInternal deployment, ContextInternal object) {
-    return new ObjectDeployment(deployment, object.nettyEventLoop());
+  /**
+   * Makes the contexts for one instance of an object that runs already, on the event loop of that object.
+   *
+   * @param activity a new one, to watch the context of the methods; null for none
+   */
+  public static ObjectDeployment beside(ContextInternal deployment, ContextInternal object, ContextActivity activity) {
+    return new ObjectDeployment(deployment, object.nettyEventLoop(), activity);
   }
 
   public ContextInternal methods() {

@@ -85,6 +85,10 @@ class PreflightObjectsTest {
     private long pay;
   }
 
+  public static class Numbered extends Employee {
+    private static int nextId;
+  }
+
   public static class Unstorable {
     private final List<Object> notes = new ArrayList<>(List.of(new StringWriter()));
   }
@@ -161,6 +165,7 @@ class PreflightObjectsTest {
         durable("visits", Employee.class, Employee::new, "stuck", "taken by an object of the type 'counter'"),
         durable("declared", Employee.class, Employee::new, "stuck", "taken by an object of the type 'tally'"),
         durable("bob", Renamed.class, Renamed::new, "warning", "Renamed.salary"),
+        durable("bob", Numbered.class, Numbered::new, "warning", "the static field Numbered.nextId can change"),
         durable("plain", Employee.class, Employee::new, "warning", "starts afresh"),
         durable("eve", Employee.class, Employee::new, "note", "does not exist yet"),
         Arguments.of("stuck", "rise", SharedVerticle.durable("bob", Employee.class, Employee::new, "rise")),

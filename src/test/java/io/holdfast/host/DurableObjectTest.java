@@ -163,6 +163,47 @@ class DurableObjectTest {
         "node", host.nodeId(), "not_stored", List.of("calls", "salary"), "options", DictValue.of()).entries());
   }
 
+  @Test
+  void theDeploymentMayListTheOnlyFields() {
+    restart();
+    assertThat(failureOf(vertx.deployVerticle(BOB.only("salry")))).hasMessageContaining("correct the name in only()");
+    until("the name is free", () -> !host.has("bob"));
+    deploy(BOB.only("salary"));
+    Value badge = call("badge");
+    call("note", -1);
+    restart();
+    assertThat(call("badge")).isNotEqualTo(badge);
+    assertThat(call("raise", 1)).isEqualTo(Value.of(1002));
+  }
+
+  public static class Desk {
+    private final List<Object> tickets = new ArrayList<>();
+
+    static class Ticket {
+      private static int nextId;
+      private final int id = nextId++;
+    }
+
+    public void open() {
+      tickets.add(new Ticket());
+    }
+  }
+
+  @Test
+  void aWarningAboutAClassInTheStateIsLoggedOnceAndDescribed() {
+    restart();
+    try (LogLines log = new LogLines(StandingInstance.class).quiet()) {
+      deploy(SharedVerticle.durable("bob", Desk.class, Desk::new));
+      assertThat(log.messages()).isEmpty();
+      call("open");
+      assertThat(log.messages()).singleElement().asString().contains("'bob': the static field Ticket.nextId can");
+      restart();
+      call("open");
+      assertThat(log.messages()).hasSize(1);
+    }
+    assertThat(await(objects.describe("bob")).get("warnings").toString()).contains("Ticket.nextId");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
   void hooksRunInOrderAfterEachRestoreAndTheirChangesAreStored(ThreadingModel model) {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Gives the stored states of durable objects and singletons to their new classes, on this machine. Blocks. */
@@ -30,6 +32,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ObjectPreflight {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
+  private static final Pattern FIELD = Pattern.compile("\\bfield (\\S*[^\\s,;:.])");
 
   /** Both reads fail with {@code NoSuchObject} or {@code Denied}. */
   public interface StoredObjects {
@@ -130,6 +133,13 @@ public final class ObjectPreflight {
     trial.unknown().stream().sorted().forEach(field -> report.warn(recipe.name(), STATE, field, version, "the new "
         + "class lacks the stored field " + field + ". The value is kept, but not read. If you have renamed the field, "
         + "mark it @Formerly"));
+    trial.warnings().forEach(sentence -> report.warn(recipe.name(), STATE, subjectOf(sentence), version, sentence));
+  }
+
+  /** The name by which {@code --accept} knows a warning: the field that it names first. */
+  private static String subjectOf(String warning) {
+    Matcher field = FIELD.matcher(warning);
+    return field.find() ? field.group(1) : STATE;
   }
 
   /**
@@ -139,7 +149,7 @@ public final class ObjectPreflight {
   private Recipe.Trial asOnANode(Recipe recipe, Supplier<Recipe.Trial> trial) {
     Recipe.Trial[] result = new Recipe.Trial[1];
     Deployable once = context -> Future.future(done -> {
-      ObjectDeployment own = ObjectDeployment.beside((ContextInternal) context, (ContextInternal) context);
+      ObjectDeployment own = ObjectDeployment.beside((ContextInternal) context, (ContextInternal) context, null);
       own.methods().runOnContext(there -> {
         Future<Recipe.Trial> tried = Future.succeededFuture().map(now -> result[0] = trial.get());
         own.close(Future::succeededFuture);

@@ -10,6 +10,7 @@ import io.holdfast.object.instance.InstanceState.Look;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -124,7 +125,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     if (own == null) {
       return run;
     }
-    own.ofWorker = null;
+    own.ahead = null;
     return () -> {
       requireState();
       Future<?> later = null;
@@ -134,7 +135,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
         return result;
       } finally {
         if (later == null && !operation.reads()) {
-          own.ofWorker = own.look();
+          own.lookAhead();
         }
       }
     };
@@ -146,7 +147,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     if (operation.reads() || own == null) {
       return super.afterFuture(operation);
     }
-    return later -> later.transform(done -> host().runOnWorker(() -> own.ofWorker = own.look())
+    return later -> later.transform(done -> host().runOnWorker(Executors.callable(own::lookAhead))
         .transform(looked -> done.succeeded() ? Future.succeededFuture((Object) done.result())
             : Future.failedFuture(done.cause())));
   }
@@ -156,8 +157,8 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     if (operation.reads() || lacksState) {
       return null;
     }
-    Look found = state.ofWorker == null ? state.look() : state.ofWorker;
-    state.ofWorker = null;
+    Look found = state.ahead == null ? state.look() : state.ahead;
+    state.ahead = null;
     if (found.refused() != null) {
       references.takeBack();
     }

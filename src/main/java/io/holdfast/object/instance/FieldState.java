@@ -5,8 +5,10 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.fields.DurableFields;
+import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.model.fields.UnfitField;
 import io.holdfast.value.DictValue;
+import java.util.List;
 import java.util.Set;
 
 /** The state of an instance is its fields. */
@@ -16,10 +18,11 @@ final class FieldState extends InstanceState {
   private Set<String> unknown = Set.of();
 
   /** @throws HoldfastException if no state of the instance could be stored */
-  FieldState(Object instance, Set<String> without) {
+  FieldState(Object instance, FieldChoice choice) {
+    super(instance);
     type = instance.getClass().getName();
     try {
-      fields = new DurableFields(instance, without);
+      fields = new DurableFields(instance, choice);
     } catch (RuntimeException | LinkageError e) {
       throw cannotBeStored(e);
     }
@@ -75,7 +78,18 @@ final class FieldState extends InstanceState {
     return unknown;
   }
 
+  @Override
+  Set<String> doubts() {
+    return fields.warnings();
+  }
+
+  @Override
+  List<Class<?>> classes() {
+    return fields.classes();
+  }
+
   private HoldfastException cannotBeStored(Throwable why) {
+    noteCause(why);
     String message = "the state of " + type + " cannot be stored: " + reason(why);
     return why instanceof UnfitField unfit && unfit.isTooLarge() ? new TooLarge(message)
         : new Failed("TypeError", message);

@@ -19,6 +19,7 @@ final class FormState extends InstanceState {
 
   @SuppressWarnings("unchecked") // the record is that of its state()
   FormState(Object instance, StateModel form) {
+    super(instance);
     this.instance = (StateForm<Record>) instance;
     this.form = form;
   }
@@ -53,7 +54,7 @@ final class FormState extends InstanceState {
   }
 
   private DictValue read(boolean evenIfSame) {
-    Written state = form.writeOf(instance, known);
+    Written state = form.writeOf(instance, known, this::noteCause);
     if (state.isSameAs(known) && !evenIfSame) {
       return null;
     }

@@ -4,7 +4,9 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** How the state of one instance is read and given back. Only the thread that runs the instance uses it. */
 abstract sealed class InstanceState permits FormState, FieldState {
@@ -18,10 +20,24 @@ abstract sealed class InstanceState permits FormState, FieldState {
   record Look(DictValue changed, HoldfastException refused, HoldfastException lost) {
   }
 
-  /** What a worker has read. The object takes it with the call's result. */
-  Look ofWorker;
+  /** Another thread was changing the state, so the call has to look again. */
+  private static final Look RACED = new Look(null, null, null);
+
+  /** What was read before the call's result reached the object, which takes it with that result. */
+  Look ahead;
+  /** Null unless a {@link ChangeWatch} has the state. It then also repeats a look that has lost a race. */
+  Runnable beforeLook;
+  private final Class<?> type;
+  private volatile List<String> warnings = List.of();
+  private int classesSeen = -1;
+  private int warningsSeen;
+  private boolean wasRaced;
   /** Gives the instance its proxies and listeners back. */
   ReferenceScope scope = ReferenceScope.NONE;
+
+  InstanceState(Object instance) {
+    type = instance.getClass();
+  }
 
   abstract long version();
 
@@ -61,14 +77,87 @@ abstract sealed class InstanceState permits FormState, FieldState {
     return Set.of();
   }
 
-  final Look look() {
-    return scope.apply(this::lookInScope);
+  /** Where a copy may differ. The set only grows. */
+  Set<String> doubts() {
+    return Set.of();
   }
 
-  private Look lookInScope() {
+  /** The classes that the states have held so far. The list only grows. */
+  List<Class<?>> classes() {
+    return List.of();
+  }
+
+  /** Sentences for the author of the class, as of the latest {@link #review}. Callable from any thread. */
+  final List<String> warnings() {
+    return warnings;
+  }
+
+  /** Brings the warnings up to date. Cheap unless the state has shown something new. */
+  final void review() {
+    List<Class<?>> classes = classes();
+    if (classes.size() != classesSeen || doubts().size() != warningsSeen) {
+      StaticFields statics = new StaticFields(type, classes);
+      Stream<Class<?>> added = classesSeen < 0 ? Stream.concat(Stream.of(type), classes.stream())
+          : classes.stream().skip(classesSeen);
+      warnings = Stream.of(warnings.stream(), doubts().stream(), added.map(statics::warningsOf).flatMap(List::stream))
+          .flatMap(each -> each).distinct().toList();
+      classesSeen = classes.size();
+      warningsSeen = doubts().size();
+    }
+  }
+
+  /** Reading the state has failed with this. */
+  final void noteCause(Throwable thrown) {
+    wasRaced = Races.mayExplain(thrown);
+  }
+
+  /** Whether another thread may be the reason that the latest {@link #compare} has failed. */
+  final boolean wasRaced() {
+    return wasRaced;
+  }
+
+  /** As {@link #changedWithoutCall}, in the scope of the state. */
+  final DictValue compare() {
+    wasRaced = false;
+    DictValue changed = scope.apply(this::changedWithoutCall);
+    review();
+    return changed;
+  }
+
+  /** Reads the state after a call. */
+  final Look look() {
+    return look(false);
+  }
+
+  /** The same, into {@link #ahead}. */
+  final void lookAhead() {
+    ahead = look(beforeLook != null);
+  }
+
+  /** Whether the look ahead has to be repeated. */
+  final boolean hasLostRace() {
+    return ahead == RACED;
+  }
+
+  private Look look(boolean mayRepeat) {
+    wasRaced = false;
+    if (beforeLook != null) {
+      beforeLook.run();
+    }
+    return scope.apply(() -> lookInScope(mayRepeat));
+  }
+
+  private Look lookInScope(boolean mayRepeat) {
     try {
-      return new Look(changed(), null, null);
+      Look found = new Look(changed(), null, null);
+      if (beforeLook != null) {
+        review();
+      }
+      return found;
     } catch (HoldfastException unkept) {
+      if (mayRepeat && wasRaced) {
+        return RACED;
+      }
       String message = "the call ran, but its changes were taken back: " + unkept.getMessage();
       return new Look(null, unkept instanceof Failed failed ? new Failed(failed.type(), message)
           : HoldfastException.of(unkept.code(), message), putBack(unkept));

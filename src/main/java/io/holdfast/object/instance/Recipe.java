@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ public final class Recipe implements Cloneable {
   private Set<String> exposed = Set.of();
   private Set<String> reading = Set.of();
   private Set<String> without = Set.of();
+  private Set<String> only = Set.of();
   private Set<Class<?>> remote = Set.of();
   private JavaType typed;
   private List<Hook<?>> hooks = List.of();
@@ -42,8 +44,9 @@ public final class Recipe implements Cloneable {
    *
    * @param state what it would store instead; null if that is the same, or if it stores nothing
    * @param unknown the stored fields that it does not have, as {@code Class.field}
+   * @param warnings the sentences that a host would log about the class
    */
-  public record Trial(DictValue state, Set<String> unknown) {
+  public record Trial(DictValue state, Set<String> unknown, List<String> warnings) {
   }
 
   /** @param storesFields true for a durable object, false for a singleton. A state form is stored in both cases */
@@ -107,6 +110,15 @@ public final class Recipe implements Cloneable {
 
   public Recipe withWithout(Set<String> fields) {
     return with(copy -> copy.without = fields);
+  }
+
+  /** The only fields that are stored; empty for all. */
+  public Set<String> only() {
+    return only;
+  }
+
+  public Recipe withOnly(Set<String> fields) {
+    return with(copy -> copy.only = fields);
   }
 
   /** Further interfaces that travel by reference. */
@@ -192,7 +204,7 @@ public final class Recipe implements Cloneable {
   /** Returns null for a singleton without a state form. Throws {@link HoldfastException} if it cannot be stored. */
   InstanceState stateOf(Object instance) {
     if (!(instance instanceof StateForm)) {
-      return storesFields ? new FieldState(instance, without) : null;
+      return storesFields ? new FieldState(instance, new FieldChoice(without, only, hasHooks())) : null;
     }
     try {
       return new FormState(instance, StateModel.ofStanding(instance.getClass()));
@@ -212,8 +224,12 @@ public final class Recipe implements Cloneable {
     Object instance = newInstance();
     try {
       InstanceState state = stateOf(instance);
-      return state == null ? new Trial(null, Set.of())
-          : new Trial(stored == null ? state.first() : state.take(version, stored), state.unknown());
+      if (state == null) {
+        return new Trial(null, Set.of(), List.of());
+      }
+      DictValue toStore = stored == null ? state.first() : state.take(version, stored);
+      state.review();
+      return new Trial(toStore, state.unknown(), state.warnings());
     } finally {
       PlainObject.close(name, instance);
     }

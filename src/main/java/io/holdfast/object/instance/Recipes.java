@@ -9,7 +9,9 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ public final class Recipes {
 
   private static final Runner NO_HOST = new Runner() { };
 
+  final IdleRounds rounds = new IdleRounds();
   private final Map<String, List<Deployed>> byName = new ConcurrentHashMap<>();
   private final AtomicReference<Runner> runner = new AtomicReference<>(NO_HOST);
 
@@ -33,6 +36,8 @@ public final class Recipes {
     final CallRules rules;
     final ContextInternal context;
     final AtomicBoolean hasToldFields = new AtomicBoolean();
+    /** What the log has said about its class, in that order. */
+    final Set<String> warnings = new CopyOnWriteArraySet<>();
     /** Completes when its latest instance is closed. */
     volatile Future<?> closed = Future.succeededFuture();
     private volatile FailedAttempt failure;

@@ -10,13 +10,16 @@ import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.Clock;
+import io.holdfast.object.ContextActivity;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.reference.InstanceReferences;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Who;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
@@ -27,6 +30,7 @@ import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -62,7 +66,8 @@ public final class StandingInstance extends DescribedInstance {
   private Deployed failed; // null unless its latest attempt has failed
   private volatile HoldfastException failure;
   private int failures;
-  private DictValue unstored; // what the instance began with, if the journal lacks it
+  private boolean willStore;
+  private StateBecame unstored; // a state that no call has made, while the journal lacks it
 
   /** One instance, from the call of its factory until it is closed. */
   private static final class Life {
@@ -71,6 +76,11 @@ public final class StandingInstance extends DescribedInstance {
     private final Promise<Void> closed = Promise.promise();
     private ObjectDeployment contexts;
     private InstanceReferences references;
+    private ContextActivity activity; // null if it has no state
+    private ChangeWatch watch; // the same, and null until it serves
+    private List<String> warnings; // of its state, when the log last got them
+    private boolean isFinishing;
+    private boolean isShut; // on the context of its methods
     private volatile Object instance; // null until the factory has returned
     private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
     private Unknown abortion; // null unless the call that is awaited was aborted
@@ -86,7 +96,7 @@ public final class StandingInstance extends DescribedInstance {
     }
   }
 
-  private record Made(InstanceState state, DictValue toStore) {
+  private record Made(InstanceState state, DictValue toStore, boolean holdsThreads) {
   }
 
   public StandingInstance(Recipes recipes) {
@@ -178,11 +188,12 @@ public final class StandingInstance extends DescribedInstance {
   private void begin(Deployed deployed) {
     Life own = new Life(deployed);
     life = own;
-    own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext());
     boolean hasState = deployed.recipe.hasState();
+    own.activity = hasState ? new ContextActivity() : null;
+    own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), own.activity);
     own.references = newReferences(deployed.type.model(), () -> own.instance,
         hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
-    StateBecame stored = kept;
+    StateBecame stored = unstored != null ? unstored : kept;
     Future<?> earlier = Future.join(deployed.closed, lastClosed);
     lastClosed = own.closed.future();
     deployed.closed = lastClosed;
@@ -204,7 +215,7 @@ public final class StandingInstance extends DescribedInstance {
     InstanceState state = recipe.stateOf(own.instance);
     if (state == null) {
       recipe.runHooks(own.instance);
-      return new Made(null, null);
+      return new Made(null, null, false);
     } else if (own.deployed.rules.isReentrant()) {
       throw new BadArguments(CallRules.NOT_WITH_STATE);
     }
@@ -212,8 +223,9 @@ public final class StandingInstance extends DescribedInstance {
     DictValue restored =
         state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state()));
     recipe.runHooks(own.instance);
-    DictValue hooked = recipe.hasHooks() ? state.scope.apply(state::changedWithoutCall) : null;
-    return new Made(state, hooked != null ? hooked : restored);
+    DictValue hooked = recipe.hasHooks() ? state.compare() : null;
+    state.review();
+    return new Made(state, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(own.instance.getClass()));
   }
 
   private void made(Life own, AsyncResult<Made> made) {
@@ -225,7 +237,9 @@ public final class StandingInstance extends DescribedInstance {
       fail(own, Call.errorOf(made.cause()));
     } else {
       state = made.result().state;
-      unstored = made.result().toStore;
+      if (made.result().toStore != null) {
+        unstored = new StateBecame(state.version(), made.result().toStore);
+      }
       adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
           own.references);
       following(own.deployed.rules);
@@ -235,8 +249,14 @@ public final class StandingInstance extends DescribedInstance {
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
       tellFields(own.deployed);
+      if (state != null) {
+        own.watch = new ChangeWatch(host(), state, own.activity, recipes.rounds, new Changes(own, state),
+            made.result().holdsThreads);
+        own.watch.start();
+        tellWarnings(own, state);
+      }
       own.begun.complete();
-      nextTurn(this::catchUp);
+      storeSoon();
       tellCalls();
     }
   }
@@ -252,6 +272,64 @@ public final class StandingInstance extends DescribedInstance {
             + "@Formerly", objectName(), String.join(", ", state.unknown()));
       }
     }
+  }
+
+  private void tellWarnings(Life own, InstanceState its) {
+    if (own.warnings != its.warnings()) {
+      own.warnings = its.warnings();
+      own.warnings.forEach(sentence -> warn(own, sentence));
+    }
+  }
+
+  private void warn(Life own, String sentence) {
+    if (own.deployed.warnings.add(sentence)) {
+      log.warn("'{}': {}", objectName(), sentence);
+    }
+  }
+
+  /** Takes what an instance has changed without a call. */
+  private final class Changes implements ChangeWatch.Owner {
+    private final Life own;
+    private final InstanceState its;
+
+    Changes(Life own, InstanceState its) {
+      this.own = own;
+      this.its = its;
+    }
+
+    @Override
+    public void found(DictValue changed) {
+      if (life == own && changed != null) {
+        unstored = new StateBecame(its.version(), changed);
+        tellWarnings(own, its);
+      }
+      storeSoon();
+    }
+
+    @Override
+    public void cannotStore(String why) {
+      reportUnstored(why);
+    }
+
+    @Override
+    public void warn(String sentence) {
+      StandingInstance.this.warn(own, sentence);
+    }
+  }
+
+  private void storeSoon() {
+    if (unstored != null && !willStore) {
+      willStore = true;
+      nextTurn(() -> {
+        willStore = false;
+        catchUp();
+      });
+    }
+  }
+
+  private void reportUnstored(String why) {
+    host().lost(new Loss(objectName(), ownReference().type(), Loss.Outcome.FAILED, "attempts to store its state", 1, 0,
+        "A change outside a call is lost with this instance, because " + why));
   }
 
   /** A factory may succeed later. A class that cannot take the state never will. */
@@ -304,9 +382,32 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private void close(Life own) {
-    if (life == own) {
+    if (life != own) {
+      return;
+    } else if (own.watch == null || own.watch.isStopped() && !own.isFinishing || whyEnded() != null) {
       release(own);
       dispose(own);
+    } else if (!own.isFinishing) {
+      own.isFinishing = true;
+      Future<Void> compared = own.watch.finish(shutting(own));
+      atMost(compared).onComplete(over -> finished(own, compared.isComplete()));
+    }
+  }
+
+  private void finished(Life own, boolean isCompared) {
+    if (life != own) {
+      return;
+    }
+    String refusal = unstored == null ? null : host().journal().refusal(false);
+    if (!isCompared) {
+      reportUnstored("its context was busy for " + FAREWELL_MS / 1000 + " s when it ended; let its handlers return");
+    } else if (refusal != null) {
+      reportUnstored("the journal refuses it: " + refusal);
+    }
+    release(own);
+    dispose(own);
+    if (!isCompared) { // a second wait would not help
+      own.closed.tryComplete();
     }
   }
 
@@ -315,7 +416,9 @@ public final class StandingInstance extends DescribedInstance {
     if (life == own) {
       life = null;
       state = null;
-      unstored = null;
+      if (own.watch != null) {
+        own.watch.stop();
+      }
       adopt(null, null, null);
       become(null, null);
       follow();
@@ -325,18 +428,31 @@ public final class StandingInstance extends DescribedInstance {
 
   private void dispose(Life own) {
     own.references.end(whyEnded());
-    String name = objectName();
-    OperationContext closing = new OperationContext(own.contexts.methods(),
-        Origin.of(name, ownReference().incarnation(), OF_CLOSE, null), "close", null);
+    Runnable shutting = shutting(own);
     Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
-      Runnable leave = closing.enter();
-      PlainObject.close(name, own.instance);
-      leave.run();
-      own.contexts.close(Future::succeededFuture);
+      shutting.run();
       done.complete();
     }));
     lastDisposed = closed;
-    atMost(closed).onComplete(over -> own.closed.tryComplete());
+    // A call that waited for this instance has held up the turn that stores the last change. Both have run by then.
+    atMost(own.isFinishing ? closed.compose(gone -> onContext(this::lastKept)) : closed)
+        .onComplete(over -> own.closed.tryComplete());
+  }
+
+  /** Returns the task that closes the instance on the context of its methods, unless an earlier one has. */
+  private Runnable shutting(Life own) {
+    String name = objectName();
+    OperationContext closing = new OperationContext(own.contexts.methods(),
+        Origin.of(name, ownReference().incarnation(), OF_CLOSE, null), "close", null);
+    return () -> {
+      if (!own.isShut) {
+        own.isShut = true;
+        Runnable leave = closing.enter();
+        PlainObject.close(name, own.instance);
+        leave.run();
+        own.contexts.close(Future::succeededFuture);
+      }
+    };
   }
 
   /** Completes on the object's context. A method that hangs on a worker would hold up everything behind it. */
@@ -366,6 +482,7 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   void stateIsLost(HoldfastException why) {
     life.isLeaving = true;
+    life.watch.stop();
   }
 
   // ---------------------------------------------------------------- calls
@@ -414,7 +531,7 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected void catchUp() {
     if (unstored != null && host().journal().refusal(false) == null) {
-      commit(new StateBecame(state.version(), unstored));
+      commit(unstored);
     }
   }
 
@@ -427,7 +544,8 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     Life own = life;
-    Object result = super.perform(operation, arguments);
+    Object result = own.watch == null || operation.reads() ? super.perform(operation, arguments)
+        : write(own, operation, arguments);
     if (state != null && operation.plain().returnsReference()) {
       result = result instanceof Future<?> later ? later.map(awaited -> withoutChild(own, operation, awaited))
           : withoutChild(own, operation, result);
@@ -439,6 +557,45 @@ public final class StandingInstance extends DescribedInstance {
     own.running.put(running(), answer);
     later.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     return answer.future();
+  }
+
+  /** Runs a method that may change the state, and reads that before the result counts. */
+  private Object write(Life own, OperationModel operation, Arguments arguments) throws Throwable {
+    InstanceState its = state;
+    own.watch.writeBegins();
+    Object result;
+    try {
+      result = super.perform(operation, arguments);
+    } catch (BadArguments unrun) { // no look follows
+      own.watch.writeIsRefused();
+      throw unrun;
+    } catch (Throwable thrown) {
+      result = Future.failedFuture(thrown);
+    }
+    if (result instanceof Future<?> later && !later.isComplete()) {
+      return later.transform(done -> own.abortion == null && losesRace(own, its) ? own.watch.afterRace(later)
+          : later.map(value -> (Object) value));
+    }
+    return losesRace(own, its)
+        ? own.watch.afterRace(result instanceof Future<?> done ? done : Future.succeededFuture(result)) : result;
+  }
+
+  /** A worker has looked already. */
+  private static boolean losesRace(Life own, InstanceState its) {
+    if (own.contexts.methods().isEventLoopContext()) {
+      its.lookAhead();
+    }
+    return its.hasLostRace();
+  }
+
+  @Override
+  Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
+    Callable<Object> run = super.step(operation, target, arguments, scope);
+    ChangeWatch watch = life.watch;
+    return watch == null || !operation.reads() ? run : () -> {
+      watch.readRuns();
+      return run.call();
+    };
   }
 
   private static Object withoutChild(Life own, OperationModel operation, Object result) {
@@ -489,9 +646,16 @@ public final class StandingInstance extends DescribedInstance {
     }
     if (!operation.reads() && state != null && !own.isAbandoned) {
       keepAnswer();
+      if (unstored != null) { // the look has compared with that state, so the answer depends on it
+        commit(unstored);
+      }
       refused = super.ran(operation);
+      tellWarnings(own, state);
     } else if (!operation.reads()) {
       running().markFacts();
+    }
+    if (own.watch != null) {
+      own.watch.callEnds(operation.reads(), own.isAbandoned);
     }
     if (own.isAbandoned) { // so that no event of the call leaves
       references = null;
@@ -522,6 +686,9 @@ public final class StandingInstance extends DescribedInstance {
     details.accept("node", life != null && life.serves() ? Value.of(node()) : Value.none());
     if (state != null && !state.leftOut().isEmpty()) {
       details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
+    }
+    if (deployed != null && !deployed.warnings.isEmpty()) {
+      details.accept("warnings", Value.from(List.copyOf(deployed.warnings)));
     }
   }
 }

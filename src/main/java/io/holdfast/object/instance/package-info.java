@@ -7,5 +7,8 @@
  *   <li>{@code DescribedInstance} stores the whole {@code InstanceState} after each call: a state form, or the fields.
  *   <li>{@code StandingInstance} is a singleton or a durable object. Its instances come from a {@code Recipe}.
  * </ul>
+ *
+ * <p>A {@code ChangeWatch} finds what a standing instance changes without a call. It learns of handlers from {@code
+ * ContextActivity}, and of other threads by comparing the state in the {@code IdleRounds}.
  */
 package io.holdfast.object.instance;

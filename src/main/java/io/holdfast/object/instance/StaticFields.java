@@ -1,0 +1,96 @@
+package io.holdfast.object.instance;
+
+import io.holdfast.model.fields.Dependencies;
+import io.holdfast.model.reference.RemoteTypes;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the static fields that can change. They are not stored, so a counter among them starts again after a takeover.
+ * This is a guess, which only warns. It runs no method of the user's classes.
+ */
+final class StaticFields {
+  private static final Pattern UNMODIFIABLE = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Persistent");
+  private static final int DEEPEST = 3;
+
+  private final Class<?> root;
+  private final Collection<Class<?>> ofState;
+
+  /** @param ofState the classes of the objects in the state */
+  StaticFields(Class<?> root, Collection<Class<?>> ofState) {
+    this.root = root;
+    this.ofState = ofState;
+  }
+
+  /** A sentence for each such field of this class and its superclasses, unless they are a library's. */
+  List<String> warningsOf(Class<?> type) {
+    return fieldsOf(type).filter(field -> Modifier.isStatic(field.getModifiers()) && canChange(field, null, 0))
+        .map(field -> "the static field " + field.getDeclaringClass().getSimpleName() + "." + field.getName()
+            + " can change, but is not stored, so it starts afresh after a restart or takeover. If it holds data, "
+            + "make it an instance field; otherwise make it final and unmodifiable").toList();
+  }
+
+  private Stream<Field> fieldsOf(Class<?> type) {
+    List<Field> all = new ArrayList<>();
+    try {
+      for (Class<?> each = type; each != null && isOfUser(each); each = each.getSuperclass()) {
+        all.addAll(Arrays.asList(each.getDeclaredFields()));
+      }
+    } catch (LinkageError missingLibrary) {
+      return Stream.empty();
+    }
+    // Compilers and agents add fields, and do not always mark them as synthetic.
+    return all.stream().filter(field -> !field.isSynthetic() && !field.getName().contains("$"));
+  }
+
+  /** A fat jar hides where a class comes from, so the first two parts of the package decide. */
+  private boolean isOfUser(Class<?> type) {
+    return !RemoteTypes.isOfJdk(type) && domainOf(type).equals(domainOf(root));
+  }
+
+  private static List<String> domainOf(Class<?> type) {
+    return Stream.of(type.getPackageName().split("\\.")).limit(2).toList();
+  }
+
+  private boolean canChange(Field field, Object owner, int depth) {
+    if (Dependencies.include(field.getType())) {
+      return false;
+    } else if (!Modifier.isFinal(field.getModifiers())) {
+      return true;
+    }
+    try {
+      Object value = field.getType().isPrimitive() || !field.trySetAccessible() ? null : field.get(owner);
+      return value != null && isMutable(value, field, depth);
+    } catch (IllegalAccessException | LinkageError unreadable) {
+      return false;
+    }
+  }
+
+  private boolean isMutable(Object value, Field field, int depth) {
+    Class<?> type = value.getClass();
+    if (type.isArray() || type.getName().equals("java.util.Arrays$ArrayList")) {
+      // Java has no constant arrays, so only the name tells a table from a counter.
+      return depth == 0 && !field.getName().equals(field.getName().toUpperCase(Locale.ROOT))
+          && (!type.isArray() || Array.getLength(value) > 0);
+    } else if (value instanceof Collection || value instanceof Map) {
+      return !UNMODIFIABLE.matcher(type.getName()).find();
+    } else if (!isOfUser(type)) {
+      return type.getPackageName().equals("java.util.concurrent.atomic") && !type.getName().contains("Updater")
+          || value instanceof StringBuilder || value instanceof StringBuffer || value instanceof BitSet;
+    }
+    // A constant of a class that the state holds, such as Driver.NOBODY, is a marker.
+    return depth < DEEPEST && !(value instanceof Enum) && !Dependencies.include(type)
+        && type != field.getDeclaringClass() && !ofState.contains(type)
+        && fieldsOf(type).anyMatch(its -> !Modifier.isStatic(its.getModifiers()) && canChange(its, value, depth + 1));
+  }
+}
