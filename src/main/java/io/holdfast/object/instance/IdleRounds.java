@@ -74,7 +74,7 @@ final class IdleRounds {
         .withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop(loop).build());
     if (!isRunning) {
       isRunning = true;
-      own.setPeriodic(ROUND_MS, timer -> round(own, timer));
+      own.setTimer(ROUND_MS, timer -> round(own));
     }
   }
 
@@ -82,12 +82,12 @@ final class IdleRounds {
     members.remove(member);
   }
 
-  private synchronized void round(ContextInternal own, long timer) {
+  private synchronized void round(ContextInternal own) {
     if (members.isEmpty()) {
       isRunning = false;
-      own.owner().cancelTimer(timer);
       return;
     }
+    own.setTimer(ROUND_MS, timer -> round(own));
     Clock clock = members.iterator().next().host.clock();
     List<Member> due = due(members, clock.nowMs());
     shortRounds = due.size() < members.size() ? shortRounds + 1 : 0;
