@@ -52,12 +52,16 @@ final class CallChecks {
 
   /** Returns the refusal, which says that the call did not run, unless an earlier copy of the call has. */
   HoldfastException unlessRepeat(Call call, HoldfastException refusal) {
+    return !isRepeat(call) ? refusal : new Unknown(call + " has run, or still runs. Its answer was lost, and its "
+        + "repeat has not reached the object in time; look at the object before you call again");
+  }
+
+  /** Whether a client repeats a call that has begun here. */
+  boolean isRepeat(Call call) {
     Caller caller = call.caller();
     ObjectSession known = caller.repeatable() ? sessions.find(caller.session()) : null;
-    boolean hasBegun = known != null && call.sender() instanceof Sender.Client && caller.callId() <= known.highestSeen()
+    return known != null && call.sender() instanceof Sender.Client && caller.callId() <= known.highestSeen()
         && (known.find(caller.callId()) != null || turn.turns().originalOf(call) != null);
-    return !hasBegun ? refusal : new Unknown(call + " has run, or still runs. Its answer was lost, and its repeat has "
-        + "not reached the object in time; look at the object before you call again");
   }
 
   /** @throws HoldfastException when the journal, the memory or a quota has no room for what the operation may do */

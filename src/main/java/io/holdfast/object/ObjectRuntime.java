@@ -527,6 +527,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     }
   }
 
+  /** See {@link CallChecks#isRepeat}. */
+  public boolean isRepeat(Call call) {
+    return checks.isRepeat(call);
+  }
+
   /** See {@link TurnQueue#runsCall}. */
   public boolean runsCall() {
     return turns.runsCall();

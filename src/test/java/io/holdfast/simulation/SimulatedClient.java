@@ -292,8 +292,8 @@ final class SimulatedClient {
     private void stop() {
       if (!isClosed) {
         isClosed = true;
-        // The bridge lets a call go on that can be repeated. Voters get the harder case, in which it is cancelled.
-        if (latest != null && !(cluster.network.isPlain && latest.caller().repeatable())) {
+        // The bridge lets a call go on that can be repeated. Most voters get the harder case: it is cancelled.
+        if (latest != null && !((cluster.network.isPlain || cluster.letsCallsGoOn) && latest.caller().repeatable())) {
           latest.callerLeft();
         }
         if (attached != null) {

@@ -42,6 +42,8 @@ final class SimulatedCluster {
   final String ledger;
   /** Null if actors stay in the heap. */
   SimulatedDisk actorDisk;
+  /** Whether a call that can be repeated outlives its connection, as at the bridge. */
+  boolean letsCallsGoOn;
   /** Sees each record that a leader writes, before anything else runs. */
   BiConsumer<SimulatedLog, JournalRecord> onWrite = (log, record) -> { };
   /** Sees a follower whenever it has replayed all that is committed. */

@@ -43,6 +43,11 @@ class SimulationTest {
     assertNoFindings((SEEDS + 4) / 5, FoundingRun::of);
   }
 
+  @Test
+  void noOrderlyStopRepeatsOrCutsOffACall() {
+    assertNoFindings((SEEDS + 4) / 5, RollingRun::of);
+  }
+
   private static void assertNoFindings(int seeds, LongConsumer run) {
     List<String> findings = new ArrayList<>();
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {

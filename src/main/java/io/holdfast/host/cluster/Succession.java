@@ -46,6 +46,8 @@ final class Succession {
   private static final long DISCARDING_MS = 1_000;
   /** Before its first call, a leader has only instances to close, and all calls wait for that. */
   private static final long EARLY_WIND_DOWN_MS = 1_000;
+  /** How long a hand-over waits until the other nodes have the last answers of its objects. */
+  private static final long LAST_ANSWERS_MS = 300;
   /** Each attempt to hand over pauses the calls. */
   private static final long YIELD_AGAIN_MS = 10_000;
 
@@ -258,9 +260,7 @@ final class Succession {
       return Future.failedFuture(new Unavailable((term == null ? "this host is not the leader now"
           : "this host is already handing over") + "; try again in a moment"));
     }
-    Future<Void> down = windDownMs == 0 ? Future.succeededFuture()
-        : windDown.get().begin(leadership.partition(), term::isOver, windDownMs);
-    Future<String> elected = clock.here(down).compose(ready -> {
+    Future<String> elected = bringToRest(term, windDownMs).compose(ready -> {
       String voter = successor.get();
       if (leadership.keeping() != term) {
         throw new Unavailable("this host is no longer the leader; try again in a moment");
@@ -275,6 +275,17 @@ final class Succession {
     leaving = term;
     handedOver = elected;
     return elected;
+  }
+
+  /**
+   * A node that hears of the next leader repeats its open calls there, and the log lacks the answers of singletons. So
+   * each node is greeted first: a link keeps its order, and the greeting arrives after the last answers.
+   */
+  private Future<Void> bringToRest(Term term, long limitMs) {
+    Future<Void> down = limitMs == 0 ? Future.succeededFuture()
+        : windDown.get().begin(leadership.partition(), term::isOver, limitMs);
+    return down.isComplete() ? down
+        : clock.here(down).compose(rests -> clock.here(clock.atMost(LAST_ANSWERS_MS, peers.greetAll())));
   }
 
   private Future<Void> logged(Future<String> elected) {

@@ -151,7 +151,7 @@ public final class WindDown {
           .anyMatch(origin -> StandingInstance.isOfClose(origin) || running.stream().anyMatch(origin::isSameOperation));
       List<Future<Activity>> polls = members.get().stream().filter(which).map(object -> ask(object, () -> {
         ObjectRuntime runtime = object.runtime();
-        runtime.pause(passes);
+        runtime.pause(passes.or(runtime::isRepeat)); // the log lacks the answers of singletons
         return Future.succeededFuture(new Activity(runtime.name(), runtime.runsCall(), runtime.runningOperations()));
       })).toList();
       return clock.here(clock.atMost(Math.max(LEAST_MS, untilMs - clock.nowMs()), Future.join(polls))).compose(over -> {
