@@ -10,18 +10,24 @@ import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.MetObjects.Progress;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Tells one pass of a {@link FieldWriter} which parts of a nested object its constructor would supply again. */
 final class ConstructorParts {
   /** The functions that this pass has found to be those of their owners' constructors. */
   final Map<Object, Boolean> functions = new IdentityHashMap<>(2);
-  /** The data in fields that are not stored, and whether the constructors would supply it. */
-  private final Map<Object, Boolean> unstored = new IdentityHashMap<>(2);
+  /** The data in fields that are not stored. */
+  private final Set<Object> unstored = Collections.newSetFromMap(new IdentityHashMap<>(2));
+  /** Those of them that a restore loses, unless they are elsewhere in the state. */
+  private final List<Object> doubtful = new ArrayList<>(0);
   private final FieldLayouts layouts;
   private final FactoryObjects made; // null if the object is a constant
   private final NestedConstructors constructors;
@@ -45,45 +51,67 @@ final class ConstructorParts {
     } else if (own == null || own instanceof Scalar) {
       return true;
     } else if (made != null && made.pathOf(value) != null
-        || own instanceof Given && layouts.constantName(value) != null) {
+        || own instanceof Given && layouts.constants.ownName(value) != null) {
       return false;
-    }
-    Object sample = owner instanceof Record ? null : constructors.sample(layout, owner);
-    boolean isSupplied = sample != null && (own instanceof Given given && given.isFunction() && slot.isStored
-        ? isOfConstructor(value, owner, slot.get(sample), sample)
-        : slot.get(sample) != null ? !constructors.isStandIn(slot.get(sample))
-        : !slot.isStored && !slot.isDependency && !Modifier.isFinal(slot.field.getModifiers()));
-    if (!slot.isStored && !(own instanceof Given) && !memory.outside.contains(value)) {
-      unstored.merge(value, isSupplied, Boolean::logicalAnd);
+    } else if (!(own instanceof Given)) {
+      unstored.add(value);
+      if (!memory.ids.containsKey(value) && !layouts.choice.isRebuilt()
+          && constructors.losesArgument(layout, slot, owner)) {
+        throwUnlessInState(value, notSupplied(layout));
+      }
       return !memory.ids.containsKey(value);
-    } else if (!isSupplied && !slot.isStored) {
-      throw new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it "
-          + "in a constructor without parameters");
+    }
+    boolean isSupplied = !(owner instanceof Record) && constructorSets(owner, layout, slot, value, (Given) own);
+    if (!isSupplied && !slot.isStored && layouts.constants.name(value) == null) {
+      throw notSupplied(layout);
     }
     return isSupplied;
   }
 
+  private static UnfitField notSupplied(ObjectLayout layout) {
+    return new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it in "
+        + "a constructor without parameters");
+  }
+
+  /** A constructor may have effects, such as drawing a number, so it is tried only if its signature does not tell. */
+  private boolean constructorSets(Object owner, ObjectLayout layout, Slot slot, Object value, Given given) {
+    boolean isFinal = Modifier.isFinal(slot.field.getModifiers());
+    if (!slot.isStored && constructors.hasAllArguments(layout) && isFinal
+        && layout.type.getDeclaredConstructors().length == 1 || !slot.isStored && !slot.isDependency && !isFinal) {
+      return true;
+    }
+    Object sample = constructors.sample(layout, owner);
+    return sample != null && (given.isFunction() && slot.isStored
+        ? isOfConstructor(value, owner, slot.get(sample), sample) : slot.get(sample) != null);
+  }
+
   /** Whether a field that is not stored holds an object that is elsewhere in the state, such as its owner's parent. */
   boolean refersBack(Slot slot, Object value) {
-    return !slot.isStored && unstored.containsKey(value);
+    return !slot.isStored && unstored.contains(value) && memory.ids.containsKey(value);
+  }
+
+  /** Throws the warning or refusal for a field that is left out, once a pass has shown that its object is lost. */
+  void throwUnlessInState(Object value, UnfitField doubt) {
+    if (!unstored.contains(value) || memory.outside.contains(value)) {
+      throw doubt;
+    }
+    doubtful.add(value);
   }
 
   /** Only the end of a pass shows which objects are in the state. Returns false if the pass has assumed otherwise. */
   boolean wasRight() {
     boolean wasRight = true;
-    for (Map.Entry<Object, Boolean> each : unstored.entrySet()) {
-      Object object = each.getKey();
+    for (Object object : unstored) {
       if (progress.get(object) == Progress.WRITTEN) {
         wasRight &= memory.ids.containsKey(object);
         memory.ids.computeIfAbsent(object, first -> ++memory.lastId);
       } else if (memory.ids.remove(object) != null) {
         wasRight = false;
-      } else if (!each.getValue()) {
-        memory.outside.add(object); // so that the next pass refuses it by its path
-        wasRight = false;
       }
     }
-    return wasRight;
+    memory.outside.clear();
+    doubtful.stream().filter(object -> progress.get(object) != Progress.WRITTEN).forEach(memory.outside::add);
+    return wasRight && memory.outside.isEmpty();
   }
 
   /** Whether it is a collection whose comparator or anonymous class only the constructor of its owner can make. */
@@ -96,7 +124,7 @@ final class ConstructorParts {
       return false;
     } else if (!isAnonymous) {
       noteConstantsOfItems(value, slot.type);
-      if (!constructors.isFunction(order) || layouts.constantName(order) != null
+      if (!constructors.isFunction(order) || layouts.constants.ownName(order) != null
           || made != null && made.pathOf(order) != null) {
         return false;
       }

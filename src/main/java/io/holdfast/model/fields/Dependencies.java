@@ -2,8 +2,13 @@ package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.reference.RemoteTypes;
+import io.vertx.core.Future;
 import java.io.Closeable;
 import java.lang.reflect.Proxy;
+import java.text.Collator;
+import java.text.Format;
+import java.time.InstantSource;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,6 +42,9 @@ public final class Dependencies {
       "io.vertx.core.Verticle", "io.vertx.core.Deployable", "io.vertx.core.Closeable");
   /** A user's class that only implements one of these may hold data, unlike the JDK's sockets and connections. */
   private static final Set<Class<?>> CLOSEABLE = Set.of(AutoCloseable.class, Closeable.class);
+  /** A call may choose one of these, such as a customer's time zone. */
+  private static final List<Class<?>> SETTINGS = List.of(InstantSource.class, DateTimeFormatter.class, Format.class,
+      Collator.class);
 
   private Dependencies() {
   }
@@ -53,11 +61,27 @@ public final class Dependencies {
         && include(declared.getContentType().getRawClass());
   }
 
+  /** Whether a dependency of this class may be data as well: a format, a value of Vert.x, or the user's subclass. */
+  static boolean mayHoldData(Class<?> type, StoredClasses classes) {
+    if (Proxy.isProxyClass(type) || type.isAnonymousClass() || type.isHidden()) {
+      return false;
+    }
+    List<Class<?>> ofVertx = supertypes(type).filter(Dependencies::isOfVertx).toList();
+    boolean isClient = ofVertx.stream().flatMap(each -> Stream.of(each.getMethods()))
+        .anyMatch(method -> method.getReturnType() == Future.class);
+    return classes.isOfApplication(type) || SETTINGS.stream().anyMatch(each -> each.isAssignableFrom(type))
+        || !ofVertx.isEmpty() && !isClient;
+  }
+
+  private static boolean isOfVertx(Class<?> type) {
+    return type.isInterface() && type.getName().startsWith("io.vertx.") && !NEUTRAL.contains(type.getName());
+  }
+
   private static boolean isListed(Class<?> type) {
     String name = type.getName();
     return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
         || AutoCloseable.class.isAssignableFrom(type) && RemoteTypes.isOfJdk(type) && !CLOSEABLE.contains(type)
-        || type.isInterface() && name.startsWith("io.vertx.") && !NEUTRAL.contains(name);
+        || isOfVertx(type);
   }
 
   private static Stream<Class<?>> supertypes(Class<?> type) {

@@ -107,11 +107,18 @@ public final class DurableFields {
   public DictValue changed() {
     boolean isWhole = false;
     while (!isWhole) {
-      isWhole = write(memory, made, writer -> {
-        boolean isDone = writer.writeInstance();
-        objects = writer.objects();
-        return isDone;
-      });
+      try {
+        isWhole = write(memory, made, writer -> {
+          boolean isDone = writer.writeInstance();
+          objects = writer.objects();
+          return isDone;
+        });
+      } catch (UnfitField unfit) {
+        if (unfit.subject() == null) {
+          throw unfit;
+        }
+        layouts.warnings.add(unfit);
+      }
     }
     if (last != null && Arrays.equals(last, 0, last.length, bytes.all, 0, bytes.length)) {
       return null;

@@ -36,6 +36,8 @@ final class FactoryObjects {
     final Map<String, Home> children = new LinkedHashMap<>();
     /** The functions and monitors in its fields. */
     final Map<String, Object> given = new HashMap<>();
+    /** By their names: how the fields began that may be left out. */
+    final Map<String, UnstoredFields.Start> starts = new HashMap<>();
 
     Home(Object object, FieldLayout layout) {
       this.object = object;
@@ -84,7 +86,9 @@ final class FactoryObjects {
     }
     if (visit.object != null && visit.path.length() <= LONGEST_PATH
         && !(layouts.of(visit.object.getClass()) instanceof Scalar)) {
-      paths.putIfAbsent(visit.object, visit.path);
+      if (visit.parent != null || !StoredAddresses.include(visit.object)) { // an item is data, like its key
+        paths.putIfAbsent(visit.object, visit.path);
+      }
       byPath.put(visit.path, visit.object);
     }
   }
@@ -101,7 +105,14 @@ final class FactoryObjects {
       stored.accept(new Visit(partOf(object, holding), visit.path, home, "", visit.depth + 1));
     } else if (layout instanceof ObjectLayout fields) {
       for (Slot slot : fields.slots) {
-        (slot.isStored ? stored : unstored).accept(new Visit(slot.get(object),
+        Object value = slot.get(object);
+        if (home != null && !slot.isNamed && (!slot.isStored || !slot.type.isPrimitive())) {
+          home.starts.put(slot.name, UnstoredFields.startOf(slot, value, layouts));
+        }
+        if (slot.holdsAddresses && value != null) { // an older state may refer to it as a dependency
+          byPath.put(path + slot.name, value);
+        }
+        (slot.isStored ? stored : unstored).accept(new Visit(value,
             path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1));
       }
     }
@@ -134,7 +145,7 @@ final class FactoryObjects {
   }
 
   private boolean canFill(Object object, FieldLayout layout) {
-    return layouts.constantName(object) == null && !(layout instanceof Refused)
+    return layouts.constants.ownName(object) == null && !(layout instanceof Refused)
         && !(layout instanceof Items items && items.freeze() != null)
         && !(layout instanceof Holding holding && holding.fill() == null && !holding.sharesPart())
         && !(object instanceof Record);

@@ -19,7 +19,7 @@ public record FieldChoice(Set<String> without, Set<String> only, boolean isRebui
   }
 
   /** @param owner the class of the object that has the field, which may inherit it */
-  boolean leavesOut(Field field, Class<?> owner, Class<?> root) {
+  public boolean leavesOut(Field field, Class<?> owner, Class<?> root) {
     String declaring = field.getDeclaringClass().getSimpleName() + ".";
     String own = owner.getSimpleName() + ".";
     if (without.contains(declaring + field.getName())

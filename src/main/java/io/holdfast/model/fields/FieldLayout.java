@@ -45,6 +45,9 @@ sealed interface FieldLayout permits FieldLayout.Scalar, FieldLayout.Holding, Fi
    */
   record Items(String name, boolean isMap, UnaryOperator<Object> rule, UnaryOperator<Object> make,
       UnaryOperator<Object> freeze) implements FieldLayout {
+    boolean hashesWhenFrozen() {
+      return name.equals("Set.of") || name.equals("Map.of");
+    }
   }
 
   record OfArray(Class<?> type) implements FieldLayout {

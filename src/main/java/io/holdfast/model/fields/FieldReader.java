@@ -17,6 +17,7 @@ import static io.holdfast.model.fields.StateKeys.STATIC;
 import static io.holdfast.model.fields.StateKeys.VALUE;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.fields.FactoryObjects.Home;
 import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
@@ -34,37 +35,47 @@ import io.holdfast.value.Value;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Gives a stored state to an instance that a factory has just made. */
 final class FieldReader {
+  private static final JavaType COMPARATOR = TypeFactory.defaultInstance().constructType(Comparator.class);
   private static final String KEEP_TYPE = "; declare it as before, and add a field with another name for the new type";
 
   private final FieldLayouts layouts;
   private final FactoryObjects made;
-  private final NestedConstructors constructors;
   private final StateMemory memory;
   private final BiPredicate<Object, Object> haveSameData;
   private final Map<Long, Home> homes = new HashMap<>(); // of the objects that have numbers
   private final Set<Long> begun = new HashSet<>();
   private final Deque<Runnable> deep = new ArrayDeque<>();
-  private final List<ItemsToFill> keyed = new ArrayList<>();
+  private final List<Unfinished> keyed = new ArrayList<>();
   private final Deque<String> path = new ArrayDeque<>();
   private final Set<String> unknown = new TreeSet<>();
+  private final NestedObjects nested;
+  private JavaType bound = ANY; // what the place admits that is being read
+
+  private record Unfinished(Keyed collection, List<String> path) {
+  }
 
   FieldReader(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory,
       BiPredicate<Object, Object> haveSameData) {
     this.layouts = layouts;
     this.made = made;
-    this.constructors = constructors;
+    nested = new NestedObjects(layouts, constructors, path);
     this.memory = memory;
     this.haveSameData = haveSameData;
   }
@@ -82,13 +93,55 @@ final class FieldReader {
     for (Runnable next = deep.poll(); next != null; next = deep.poll()) {
       next.run();
     }
-    // A key or a comparator may depend on fields that were not read when its collection was first filled.
-    keyed.forEach(ItemsToFill::fillForGood);
+    finishCollections();
     if (memory.unknown.isEmpty()) {
       memory.stored.clear();
       memory.read.clear();
     }
     return unknown;
+  }
+
+  /**
+   * A key or a comparator may depend on fields that were not read when its collection was first filled. The inner
+   * collections come first, but not among objects that were stored apart or in a ring. So those get a second round.
+   */
+  private void finishCollections() {
+    Set<Unfinished> troubled = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Unfinished each : keyed) {
+      try {
+        if (each.collection.finish() != null) {
+          troubled.add(each);
+        }
+      } catch (UnfitField maybeTooEarly) {
+        if (each.collection instanceof Keyed.Table) { // it has lost items
+          throw maybeTooEarly.at(each.path);
+        }
+        troubled.add(each);
+      }
+    }
+    for (Unfinished each : keyed) {
+      try {
+        boolean isDone = !troubled.contains(each) && (memory.stored.isEmpty() || isComplete(each.collection));
+        String warning = isDone ? null : each.collection.finish();
+        if (warning != null) {
+          layouts.warnings.add(UnfitField.doubt(each.path, warning).at(each.path));
+        }
+      } catch (UnfitField unfit) {
+        throw unfit.at(each.path);
+      }
+    }
+  }
+
+  private static boolean isComplete(Keyed collection) {
+    try {
+      return collection.isComplete();
+    } catch (RuntimeException keysThrow) {
+      return false;
+    }
+  }
+
+  private void finishLater(Keyed collection) {
+    keyed.add(new Unfinished(collection, List.copyOf(path)));
   }
 
   private static Long idIn(DictValue stored) {
@@ -156,7 +209,18 @@ final class FieldReader {
 
   // ---------------------------------------------------------------- one value
 
-  private Object part(String step, Value stored, JavaType declared, Home home) {
+  private Object field(Slot slot, Value stored, Home home) {
+    return part(slot.name, stored, slot.type, slot.type, home);
+  }
+
+  /** @param admitted as {@link Bounds} derives it from the collection's place */
+  private Object item(String step, Value stored, JavaType declared, JavaType admitted) {
+    return part(step, stored, declared, admitted.isJavaLangObject() ? declared : admitted, null);
+  }
+
+  private Object part(String step, Value stored, JavaType declared, JavaType admitted, Home home) {
+    JavaType outer = bound;
+    bound = admitted;
     path.addLast(step);
     try {
       Object object = read(stored, declared, home);
@@ -169,6 +233,7 @@ final class FieldReader {
       throw unfit.in(step);
     } finally {
       path.removeLast();
+      bound = outer;
     }
   }
 
@@ -191,9 +256,9 @@ final class FieldReader {
       } else if (dict.get(GIVEN) instanceof StringValue given) {
         return supplied(made.at(given.value()), "what the factory had put into the field " + given.value());
       } else if (dict.get(STATIC) instanceof StringValue constant) {
-        return supplied(layouts.constant(constant.value()), "the constant " + constant.value());
+        return supplied(layouts.constants.find(constant.value(), bound), "the constant " + constant.value());
       } else if (dict.get(StateKeys.PROXY) != null) {
-        return StoredProxies.read(dict, declared, layouts.loader);
+        return StoredProxies.read(dict, declared, bound, layouts.classNames.loader);
       } else if (idIn(dict) != null) {
         return shared(idIn(dict), declared);
       }
@@ -235,7 +300,7 @@ final class FieldReader {
     }
     DictValue dict = stored instanceof DictValue own ? own : null;
     FieldLayout layout = home != null ? home.layout : dict != null && dict.get(CLASS) instanceof StringValue name
-        ? layouts.named(name.value(), declared.getRawClass()) : usualFor(stored, declared);
+        ? layouts.named(name.value(), declared.getRawClass(), bound) : usualFor(stored, declared);
     if (dict != null && dict.get(VALUE) != null && !(layout instanceof Holding || layout instanceof Scalar
         && dict.get(CLASS) != null)) {
       return read(dict.get(VALUE), declared, home); // its field had a holder around it, such as an atomic
@@ -254,15 +319,19 @@ final class FieldReader {
     } else {
       throw unfit(declared, stored);
     }
-    Object constant = dict != null && dict.get(IS) instanceof StringValue name ? layouts.constant(name.value()) : null;
+    Object constant = dict != null && dict.get(IS) instanceof StringValue name
+        ? layouts.constants.find(name.value(), bound) : null;
     return remember(stored, constant != null && haveSameData.test(constant, object) ? constant : object);
   }
 
   private FieldLayout usualFor(Value stored, JavaType declared) {
     Class<?> natural = stored instanceof StringValue ? String.class : stored instanceof IntValue ? Long.class
         : stored instanceof FloatValue ? Double.class : stored instanceof BoolValue ? Boolean.class : null;
-    return natural != null && declared.getRawClass().isAssignableFrom(natural) ? layouts.of(natural)
-        : layouts.usualFor(declared, stored instanceof DictValue dict && dict.get(ITEMS) == null);
+    if (natural != null && declared.getRawClass().isAssignableFrom(natural)) {
+      return layouts.of(natural);
+    }
+    Bounds.require(bound, declared.getRawClass());
+    return layouts.usualFor(declared, stored instanceof DictValue dict && dict.get(ITEMS) == null);
   }
 
   private Object scalar(Value stored, Scalar written, JavaType declared) {
@@ -285,7 +354,10 @@ final class FieldReader {
     Value contents = stored instanceof DictValue dict && dict.get(VALUE) != null ? dict.get(VALUE) : stored;
     Home ofPart = home == null ? null : home.children.get("");
     JavaType type = holding.partType().apply(declared);
+    JavaType outer = bound;
+    bound = Bounds.ofPart(bound, holding);
     Object part = contents == stored ? make(contents, type, ofPart) : read(contents, type, ofPart);
+    bound = outer;
     try {
       if (home != null && holding.fill() != null) {
         holding.fill().accept(home.object, part);
@@ -313,8 +385,9 @@ final class FieldReader {
       System.arraycopy(whole, 0, array, 0, length);
     } else {
       JavaType component = FieldWriter.componentType(type, declared);
+      JavaType admitted = Bounds.ofItems(bound);
       for (int i = 0; i < length; i++) {
-        Array.set(array, i, part(UnfitField.ITEM, ((ListValue) contents).items().get(i), component, null));
+        Array.set(array, i, item(UnfitField.ITEM, ((ListValue) contents).items().get(i), component, admitted));
       }
     }
     return array;
@@ -331,20 +404,26 @@ final class FieldReader {
     if (written.freeze() == null) {
       remember(stored, container);
     }
-    ItemsToFill items = itemsOf(stored, container, null, declared);
+    ItemsToFill items = new ItemsToFill(container, null, itemsOf(stored, container, declared, bound), Map.of());
     if (written.freeze() == null) {
       fill(items);
       return container;
+    } else if (!written.hashesWhenFrozen()) {
+      items.finish();
+      return written.freeze().apply(container);
     }
-    items.fillForGood();
-    Object frozen = written.freeze().apply(container);
-    keyed.add(items.toFindIn(frozen));
-    return frozen;
+    Keyed.Frozen frozen = Keyed.Frozen.of(written, items);
+    finishLater(frozen);
+    return frozen.frozen();
   }
 
   private Object empty(Items items, Value rule, JavaType declared) {
-    Object own = rule != null ? part("comparator()", rule, ANY, null) : items.name().startsWith("java.util.Enum")
+    Object own = rule != null ? part("comparator()", rule, ANY, COMPARATOR, null)
+        : items.name().startsWith("java.util.Enum")
         ? (items.isMap() ? FieldWriter.keyType(declared) : FieldWriter.itemType(declared)).getRawClass() : null;
+    if (own instanceof Class<?> ofKeys) {
+      Bounds.require(Bounds.ofKeys(bound), ofKeys);
+    }
     try {
       return items.make().apply(own);
     } catch (RuntimeException lacksRule) {
@@ -353,51 +432,67 @@ final class FieldReader {
     }
   }
 
-  private ItemsToFill itemsOf(Value stored, Object container, ObjectLayout subclass, JavaType declared) {
+  /** Returns the items; of a map: a key, its value, and so on. */
+  private List<Object> itemsOf(Value stored, Object container, JavaType declared, JavaType admitted) {
     boolean isMap = container instanceof Map;
     Value contents = stored instanceof DictValue dict && dict.get(isMap ? ENTRIES : ITEMS) != null
         ? dict.get(isMap ? ENTRIES : ITEMS) : stored;
-    List<Object> items = new ArrayList<>(); // of a map: a key, its value, and so on
+    List<Object> items = new ArrayList<>();
+    JavaType ofKeys = Bounds.ofKeys(admitted);
+    JavaType ofItems = Bounds.ofItems(admitted);
     JavaType item = FieldWriter.itemType(declared);
     if (contents instanceof ListValue list && (!isMap || contents != stored)) {
       for (Value each : list.items()) {
         if (isMap) {
-          items.add(part("keySet()", ((ListValue) each).items().get(0), FieldWriter.keyType(declared), null));
+          items.add(item("keySet()", ((ListValue) each).items().get(0), FieldWriter.keyType(declared), ofKeys));
         }
-        items.add(part(UnfitField.ITEM, isMap ? ((ListValue) each).items().get(1) : each, item, null));
+        items.add(item(UnfitField.ITEM, isMap ? ((ListValue) each).items().get(1) : each, item, ofItems));
       }
     } else if (isMap && contents instanceof DictValue entries && entries.get(ITEMS) == null
         && entries.get(CLASS) == null) {
       entries.entries().forEach((key, value) -> {
-        items.add(part("keySet()", key, FieldWriter.keyType(declared), null));
-        items.add(part(UnfitField.ITEM, value, item, null));
+        items.add(item("keySet()", key, FieldWriter.keyType(declared), ofKeys));
+        items.add(item(UnfitField.ITEM, value, item, ofItems));
       });
     } else {
       throw unfit(declared, stored);
     }
-    return new ItemsToFill(container, subclass, items, List.copyOf(path));
+    return items;
   }
 
   private void fill(ItemsToFill items) {
     if (items.container() instanceof List) {
-      items.fillForGood();
+      items.finish();
     } else {
       items.fillForNow();
-      keyed.add(items);
+      finishLater(items);
     }
   }
 
   // ---------------------------------------------------------------- fields
 
+  /** Its constructor has accepted these components once. It may not today, as when it compares one with the clock. */
   private Object record(DictValue stored, ObjectLayout layout) {
     Set<String> used = new HashSet<>();
-    Object[] components = layout.slots.stream().map(slot -> {
-      Value value = storedField(stored, slot, used);
-      return value == null ? NestedConstructors.zero(slot.field.getType()) : part(slot.name, value, slot.type, null);
-    }).toArray();
-    Object record = NestedConstructors.record(layout, components);
+    List<Value> values = layout.slots.stream().map(slot -> storedField(stored, slot, used)).toList();
+    Supplier<Object[]> components = () -> IntStream.range(0, values.size()).mapToObj(place ->
+        values.get(place) == null ? NestedConstructors.zero(layout.slots.get(place).field.getType())
+            : field(layout.slots.get(place), values.get(place), null)).toArray();
+    Object record = JdkAccess.IS_OPEN ? remember(stored, NestedConstructors.bare(layout.type))
+        : nested.constructRecord(layout, components.get());
     keepUnknown(record, layout, stored, used);
+    if (JdkAccess.IS_OPEN) {
+      nowOrLater(stored, () -> nested.fillRecord(record, layout, components.get(), values));
+    }
     return record;
+  }
+
+  private void nowOrLater(DictValue stored, Runnable fill) {
+    if (memory.deep.contains(idIn(stored))) {
+      deep.add(fill);
+    } else {
+      fill.run();
+    }
   }
 
   private Object object(Value given, ObjectLayout layout, Home home) {
@@ -419,24 +514,35 @@ final class FieldReader {
       }
     }
     Map<String, Home> children = home != null ? home.children : new HashMap<>();
+    Object ofFactory = home == null ? null : home.object;
     Object object = remember(given, home != null ? inPlace(home, layout) : nested(layout, fields, children));
     keepUnknown(object, layout, stored, used);
-    Runnable fill = () -> {
+    JavaType admitted = bound.isContainerType() ? bound : ANY;
+    nowOrLater(stored, () -> {
       Map<Slot, Object> values = new LinkedHashMap<>();
       fields.forEach((slot, value) -> {
-        values.put(slot, part(slot.name, value, slot.type, children.get(slot.name)));
+        values.put(slot, field(slot, value, children.get(slot.name)));
         slot.set(object, values.get(slot));
       });
       if (layout.base != null) {
-        fill(itemsOf(given, object, layout, layout.itemTypes).with(values));
+        fill(new ItemsToFill(object, layout, itemsOf(given, object, layout.itemTypes, admitted), values));
+      } else if (layout.tableKind != LibraryTables.Kind.NONE && layout.tableKind != LibraryTables.Kind.PART) {
+        finishLater(new Keyed.Table(object, layout));
       }
-    };
-    if (memory.deep.contains(idIn(stored))) {
-      deep.add(fill);
-    } else {
-      fill.run();
+    });
+    if (home != null && object != ofFactory && !memory.deep.contains(idIn(stored))
+        && !memory.unknown.containsKey(object) && fields.values().stream().noneMatch(FieldReader::hasReferences)
+        && haveSameData.test(ofFactory, object)) {
+      home.object = ofFactory; // code may compare it with a constant
+      return ofFactory;
     }
     return object;
+  }
+
+  private static boolean hasReferences(Value stored) {
+    return stored instanceof ListValue list ? list.items().stream().anyMatch(FieldReader::hasReferences)
+        : stored instanceof DictValue dict && (dict.get(ID) != null || dict.get(SAME) != null
+            || dict.entries().values().stream().anyMatch(FieldReader::hasReferences));
   }
 
   /** A configuration that the factory was given is not the object's own to overwrite, so it gets a copy of that. */
@@ -451,19 +557,12 @@ final class FieldReader {
 
   /** @param children gets the collections of the constructor that are to be filled */
   private Object nested(ObjectLayout layout, Map<Slot, Value> fields, Map<String, Home> children) {
-    List<Slot> ofConstructor = layout.slots.stream().filter(slot -> !fields.containsKey(slot) ? slot.isStored
+    List<Slot> ofConstructor = layout.slots.stream().filter(slot -> !fields.containsKey(slot)
+        ? slot.isStored && !slot.holdsAddresses
         : fields.get(slot) instanceof DictValue dict && dict.get(MADE) != null && !homes.containsKey(idIn(dict)))
         .toList();
-    boolean needsOne = layout.base != null || !ofConstructor.isEmpty();
-    Object object = !needsOne && fields.size() == layout.slots.size() ? null : constructors.construct(layout,
-        slot -> fields.containsKey(slot) ? part(slot.name, fields.get(slot), slot.type, null) : null);
-    if (object == null && needsOne) {
-      UnfitField unfit = new UnfitField("needs its value from a constructor of " + layout.name() + ", and each one "
-          + "throws; add a constructor without parameters, which may be private");
-      throw ofConstructor.isEmpty() ? unfit : unfit.in(ofConstructor.get(0).name);
-    } else if (object == null) {
-      return NestedConstructors.bare(layout.type);
-    }
+    Object object = nested.make(layout, fields.keySet(), ofConstructor,
+        slot -> fields.containsKey(slot) ? field(slot, fields.get(slot), null) : null);
     for (Slot slot : ofConstructor) {
       Object own = slot.get(object);
       if (own != null && fields.containsKey(slot)) {

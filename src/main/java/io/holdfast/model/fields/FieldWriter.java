@@ -34,6 +34,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
@@ -62,7 +63,7 @@ final class FieldWriter {
     READER, FACTORY, CONSTRUCTOR
   }
 
-  private record DeepObject(Object object, ObjectLayout table) {
+  private record DeepObject(Object object, Hashing hashing) {
   }
 
   private final FieldLayouts layouts;
@@ -72,13 +73,16 @@ final class FieldWriter {
   private final JsonGenerator out;
   private final MetObjects progress;
   private final ConstructorParts ofConstructors;
+  private final UnstoredFields unstored;
+  private final FieldWarnings warnings;
   private final Map<Object, Long> ids = new IdentityHashMap<>(2);
   private final Map<Object, Map<String, Value>> unknown = new IdentityHashMap<>(2);
   private final Set<Long> unknownWritten = new HashSet<>();
   private final Deque<Object> deep = new ArrayDeque<>(); // DeepObjects, and the stored forms of unknown ones
   private final Map<Class<?>, Items> usualMaps = new IdentityHashMap<>(2); // by their declared classes
   private final Map<Class<?>, Items> usualCollections = new IdentityHashMap<>(2);
-  private ObjectLayout table; // null unless a hash table of a library is being written
+  private Hashing hashing = Hashing.NONE;
+  private int knownClasses = -1;
   private boolean hasNewIds;
   private JavaType lastDeclared; // items mostly have one class, and this spares their lookups
   private FieldLayout lastUsual;
@@ -92,6 +96,8 @@ final class FieldWriter {
     this.out = out;
     progress = new MetObjects(expectedObjects);
     ofConstructors = new ConstructorParts(layouts, made, constructors, memory, progress);
+    unstored = new UnstoredFields(layouts, constructors);
+    warnings = made == null ? FieldWarnings.IGNORED : layouts.warnings;
   }
 
   /** Returns false if the JSON is of no use, because an object turned out to need a number after it was written. */
@@ -111,7 +117,7 @@ final class FieldWriter {
       out.writeArrayFieldStart(MORE);
       for (Object next = deep.poll(); next != null; next = deep.poll()) {
         if (next instanceof DeepObject one) {
-          table = one.table;
+          hashing = one.hashing;
           define(one.object, layouts.of(one.object.getClass()), ANY, null, Maker.READER);
         } else {
           unknownEntries((DictValue) next);
@@ -173,6 +179,8 @@ final class FieldWriter {
         scalar(object, scalar, wanted, home != null);
       } else if (layout instanceof Given && StoredProxies.include(object, made)) {
         ValueJson.write(out, StoredProxies.write(object));
+      } else if (layout instanceof Given && isStoredAddress(object)) {
+        ValueJson.write(out, StoredAddresses.write(object));
       } else if (home != null && home.object == object) {
         define(object, layout, declared, home, Maker.FACTORY);
       } else if (!refer(object, layout)) {
@@ -181,10 +189,14 @@ final class FieldWriter {
     }
   }
 
+  private boolean isStoredAddress(Object object) {
+    return StoredAddresses.include(object) && (made == null || made.pathOf(object) == null);
+  }
+
   /** @param replaces whether a reader would take it for the contents of what the factory has put there */
   private void scalar(Object object, Scalar scalar, Class<?> wanted, boolean replaces) throws IOException {
-    if (object instanceof Enum) {
-      requireOutsideTable();
+    if (hashing != Hashing.NONE) {
+      hashing.checkScalar(object, warnings);
     }
     Value value = scalar.write().apply(object);
     boolean isDeclared = wanted.isPrimitive() || wanted == scalar.type();
@@ -217,21 +229,39 @@ final class FieldWriter {
       return true;
     }
     String given = made == null ? null : made.pathOf(object);
-    String constant = layouts.constantName(object);
-    if (given != null || constant != null && !hasData(object, layout)) {
+    String constant = given != null ? layouts.constants.ownName(object) : constantName(object);
+    if (given != null || constant != null && !isCopied(object, layout)) {
       if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
-        requireOutsideTable();
+        hashing.check(warnings);
       }
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
-    } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null
-        && !(object instanceof Record)) {
-      deep.add(new DeepObject(object, table));
+    } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null && constant == null
+        && !isMadeLast(object)) {
+      deep.add(new DeepObject(object, hashing));
       reference(SAME, Value.of(idOf(object)));
       return true;
     }
     return false;
+  }
+
+  private String constantName(Object object) {
+    if (knownClasses != layouts.classes.size()) { // at the first object, and after each new class
+      knownClasses = layouts.classes.size();
+      layouts.constants.update();
+    }
+    return layouts.constants.name(object);
+  }
+
+  /** Whether a constant is stored with its data, so that the state can do without it. */
+  private boolean isCopied(Object constant, FieldLayout layout) {
+    return hasData(constant, layout) || layouts.constants.ownName(constant) == null
+        && (layout instanceof OfArray || layout instanceof ObjectLayout own && !own.isAnonymous);
+  }
+
+  private static boolean isMadeLast(Object object) {
+    return object instanceof Record && !JdkAccess.IS_OPEN;
   }
 
   private static boolean hasData(Object object, FieldLayout layout) {
@@ -266,9 +296,9 @@ final class FieldWriter {
     boolean isShared = !memory.ids.isEmpty() && memory.ids.containsKey(object);
     JavaType context = isShared ? ANY : declared; // another reference may be read first, with another declaration
     boolean isNamed = isShared || maker == Maker.READER && (home != null || layout != usualFor(declared, layout));
-    String constant = maker == Maker.READER ? layouts.constantName(object) : null;
+    String constant = maker == Maker.READER ? layouts.constants.name(object) : null;
     boolean isMarked = isNamed || constant != null || maker == Maker.CONSTRUCTOR;
-    boolean comesLast = maker == Maker.READER && (object instanceof Record
+    boolean comesLast = maker == Maker.READER && (isMadeLast(object)
         || layout instanceof Items items && items.freeze() != null || layout instanceof Holding);
     if (comesLast || maker == Maker.FACTORY) {
       progress.put(object, comesLast ? Progress.UNFINISHED : Progress.WRITTEN);
@@ -314,14 +344,7 @@ final class FieldWriter {
       throw new UnfitField("holds an object of the anonymous class " + own.name() + ", whose name may change; give "
           + "the class a name");
     } else if (depth() > DEEPEST) {
-      throw new UnfitField("nests collections and records more than " + DEEPEST + " deep; keep a flat list instead");
-    }
-  }
-
-  private void requireOutsideTable() {
-    if (table != null) {
-      throw new UnfitField("is inside a " + table.name() + ", and has a hash code that differs in the next JVM; use "
-          + "a collection of the JDK");
+      throw new UnfitField("nests collections more than " + DEEPEST + " deep; keep a flat list instead");
     }
   }
 
@@ -478,13 +501,12 @@ final class FieldWriter {
   // ---------------------------------------------------------------- fields
 
   private void fields(Object object, ObjectLayout layout, Home home, Maker maker) throws IOException {
-    ObjectLayout outerTable = table;
-    if (table != null && layout.hashesByIdentity && !layout.type.getPackageName().equals(table.type.getPackageName())) {
-      requireOutsideTable();
-    }
-    table = layout.isTable ? layout : table;
-    if (object instanceof Record record) {
-      constructors.requireKeptComponents(layout, record);
+    Hashing outer = hashing;
+    outer.checkObject(layout, warnings);
+    hashing = outer.inside(layout);
+    if (!layout.wasWritten && layout.type != Object.class) {
+      layout.wasWritten = true;
+      layouts.classes.add(layout.type);
     }
     Map<String, Value> kept = memory.unknown.isEmpty() ? null : memory.unknown.get(object);
     for (Slot slot : layout.slots) {
@@ -506,7 +528,7 @@ final class FieldWriter {
         unknown(field.getValue());
       }
     }
-    table = outerTable;
+    hashing = outer;
   }
 
   private void field(Object owner, ObjectLayout layout, Slot slot, Home home, Map<String, Value> kept)
@@ -514,8 +536,15 @@ final class FieldWriter {
     Object value = slot.get(owner);
     boolean isScalar = value == null || slot.type.isPrimitive() || value instanceof String;
     boolean hasProxies = !isScalar && StoredProxies.areIn(slot, value, made);
-    if (!hasProxies && (home != null ? !slot.isStored || !isScalar && comesFromFactory(value, home, slot)
-        : (!slot.isStored || !isScalar) && ofConstructors.supplies(owner, layout, slot, value))) {
+    if (!hasProxies && (home != null ? comesFromFactory(value, isScalar, home, slot)
+        : (!slot.isStored || !isScalar && !isStoredAddress(value))
+            && ofConstructors.supplies(owner, layout, slot, value))) {
+      UnfitField doubt = made == null || value == null || slot.holdsAddresses ? null
+          : home != null ? unstored.doubtOfFactory(slot, value, home.starts.get(slot.name))
+          : unstored.doubtOfConstructor(layout, slot, value);
+      if (doubt != null) {
+        ofConstructors.throwUnlessInState(value, doubt);
+      }
       return;
     }
     out.writeFieldName(slot.key);
@@ -539,10 +568,14 @@ final class FieldWriter {
     }
   }
 
-  /** Whether a field that could be stored holds a dependency, or still the function that the factory gave it. */
-  private boolean comesFromFactory(Object value, Home home, Slot slot) {
-    return home.given.get(slot.name) == value
-        || layouts.of(value.getClass()) instanceof Given given && !given.isFunction();
+  /** Whether the field is not stored, holds a dependency, or still has the function or address of the factory. */
+  private boolean comesFromFactory(Object value, boolean isScalar, Home home, Slot slot) {
+    if (slot.holdsAddresses) {
+      return UnstoredFields.hasSameAddresses(home.starts.get(slot.name), value) && !memory.ids.containsKey(value)
+          || value instanceof SocketAddress && !StoredAddresses.include(value);
+    }
+    return !slot.isStored || !isScalar && (home.given.get(slot.name) == value
+        || layouts.of(value.getClass()) instanceof Given given && !given.isFunction() && !isStoredAddress(value));
   }
 
   private void base(Object object, ObjectLayout layout, Maker maker) throws IOException {

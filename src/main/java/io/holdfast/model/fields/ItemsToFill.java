@@ -1,35 +1,26 @@
 package io.holdfast.model.fields;
 
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 
 /**
- * The items that were read for one collection or map.
+ * The items that were read for one collection or map of the JDK.
  *
  * @param subclass null unless the container is of a user's subclass, whose overrides must not see the items again
  * @param items of a map: a key, its value, and so on
  * @param fields those of the subclass, which its hooks may change
- * @param isFrozen whether the container is immutable, and has the items already
  */
-record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, List<String> path,
-    Map<Slot, Object> fields, boolean isFrozen) {
+record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, Map<Slot, Object> fields)
+    implements Keyed {
 
-  ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, List<String> path) {
-    this(container, subclass, items, path, Map.of(), false);
-  }
-
-  ItemsToFill with(Map<Slot, Object> values) {
-    return new ItemsToFill(container, subclass, items, path, values, false);
-  }
-
-  ItemsToFill toFindIn(Object frozen) {
-    return new ItemsToFill(frozen, null, items, path, fields, true);
-  }
-
-  /** For a record's constructor, which may copy the container at once. */
+  /** For a constructor that copies the container at once. The keys may lack some of their fields. */
   void fillForNow() {
     try {
       fill();
@@ -38,24 +29,32 @@ record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, 
     }
   }
 
-  void fillForGood() {
+  @Override
+  public String finish() {
     String problem;
     try {
-      problem = (isFrozen ? findsAll() : fill()) ? null : "some of them are equal, or are evicted";
+      problem = fill() ? null : "some of them are equal, or are evicted";
     } catch (RuntimeException e) {
       problem = "adding them throws " + e.getClass().getName();
     }
-    if (problem != null) {
-      throw new UnfitField((path.isEmpty() ? "" : "has the collection " + String.join(".", path) + ", which ")
-          + "cannot take all stored items: " + problem + "; give the collection its earlier class, order and size");
+    if (problem != null && (subclass != null || !EqualKeys.fill(container, items))) {
+      throw new UnfitField("cannot take all stored items: " + problem + "; give the collection its earlier class, "
+          + "order and size");
     }
+    return problem == null ? null : "has keys that are equal or have no order now, so lookups may miss them; do not "
+        + "change an object while it is a key, and compare keys only by stored fields";
   }
 
-  private boolean findsAll() {
-    int step = container instanceof Map ? 2 : 1;
-    Collection<?> keys = container instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) container;
-    for (int i = 0; keys instanceof Set && i < items.size(); i += step) {
-      if (!keys.contains(items.get(i))) {
+  @Override
+  public boolean isComplete() {
+    boolean isMap = container instanceof Map;
+    if (!isMap && !(container instanceof Set) || !hasAll()) {
+      return false; // the order of a queue cannot be checked
+    }
+    for (int i = 0; i < items.size(); i += isMap ? 2 : 1) {
+      Object key = items.get(i);
+      if (!(subclass != null ? (Boolean) subclass.callBase(container, isMap ? "containsKey" : "contains", boolean.class,
+          key) : isMap ? ((Map<?, ?>) container).containsKey(key) : ((Set<?>) container).contains(key))) {
         return false;
       }
     }
@@ -70,24 +69,46 @@ record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, 
       subclass.callBase(container, "clear", void.class);
       for (int i = 0; i < items.size(); i++) {
         if (isMap) {
-          subclass.callBase(container, "put", Object.class, items.get(i), items.get(++i));
+          put(items.get(i), items.get(++i));
         } else {
-          subclass.callBase(container, "add", boolean.class, items.get(i));
+          add(items.get(i));
         }
       }
       fields.forEach((slot, value) -> slot.set(container, value));
-      return (Integer) subclass.callBase(container, "size", int.class) == items.size() / (isMap ? 2 : 1);
     } else if (isMap) {
       Map<Object, Object> map = (Map<Object, Object>) container;
       map.clear();
       for (int i = 0; i < items.size(); i += 2) {
         map.put(items.get(i), items.get(i + 1));
       }
-      return map.size() == items.size() / 2;
+    } else {
+      ((Collection<Object>) container).clear();
+      ((Collection<Object>) container).addAll(items);
     }
-    Collection<Object> all = (Collection<Object>) container;
-    all.clear();
-    all.addAll(items);
-    return all.size() == items.size();
+    return hasAll();
+  }
+
+  private boolean hasAll() {
+    int size = subclass != null ? (Integer) subclass.callBase(container, "size", int.class)
+        : container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
+    return size == items.size() / (container instanceof Map ? 2 : 1);
+  }
+
+  private void put(Object key, Object value) {
+    if (JdkAccess.IS_OPEN && container instanceof HashMap<?, ?> map) {
+      JdkAccess.put(map, key, value);
+    } else {
+      subclass.callBase(container, "put", Object.class, key, value);
+    }
+  }
+
+  /** A queue's {@code add} calls one of its other methods, which the subclass may override. */
+  private void add(Object item) {
+    if (container instanceof ArrayDeque) {
+      subclass.callBase(container, "addLast", void.class, item);
+    } else {
+      subclass.callBase(container, container instanceof List || !(container instanceof Queue) ? "add"
+          : container instanceof Deque ? "offerLast" : "offer", boolean.class, item);
+    }
   }
 }

@@ -48,6 +48,7 @@ import java.util.stream.IntStream;
 /** The classes of the JDK and of Vert.x that have one part: atomics, buffers, and views of one collection. */
 @SuppressWarnings({"unchecked", "rawtypes"}) // a part is read as the type that it was written with
 final class JdkHolders {
+  static final String SET_FROM_MAP = "Collections.newSetFromMap";
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
   private static final Map<Class<?>, Holding> BY_CLASS = new HashMap<>();
   private static final Map<String, Holding> BY_NAME = new HashMap<>();
@@ -126,7 +127,7 @@ final class JdkHolders {
         Collections.reverseOrder(String.CASE_INSENSITIVE_ORDER).getClass());
     add(new Holding("Arrays.asList", declared -> TYPES.constructType(Object[].class), JdkHolders::viewed,
         array -> Arrays.asList((Object[]) array), null, true), Arrays.asList().getClass());
-    add(new Holding("Collections.newSetFromMap", declared -> TYPES.constructType(Map.class), JdkHolders::viewed,
+    add(new Holding(SET_FROM_MAP, declared -> TYPES.constructType(Map.class), JdkHolders::viewed,
         JdkHolders::setFromMap, null, true), Collections.newSetFromMap(new HashMap<>()).getClass());
   }
 

@@ -5,8 +5,6 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.reference.RemoteTypes;
-import io.holdfast.value.IntValue;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.io.File;
@@ -77,8 +75,7 @@ final class JdkScalars {
     text(URI.class, URI::create);
     ALL.add(new Scalar(BigDecimal.class, number -> Value.of(number.toString()),
         ScalarConversions.of(BigDecimal.class)::toJava));
-    ALL.add(new Scalar(Pattern.class, pattern -> Value.list(Value.of(pattern.toString()),
-        Value.of(((Pattern) pattern).flags())), value -> pattern(((ListValue) value).items())));
+    ALL.add(new Scalar(Pattern.class, StoredPatterns::write, StoredPatterns::read));
     ALL.add(new Scalar(Value.class, Value.class::cast, value -> value));
     Stream.of(BigInteger.class, Path.class, File.class, Currency.class, Charset.class, Locale.class, InetAddress.class,
         MathContext.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class).forEach(JdkScalars::checked);
@@ -112,15 +109,12 @@ final class JdkScalars {
     }, value -> JavaValues.toJava(value, type)));
   }
 
-  private static Pattern pattern(List<Value> parts) {
-    return Pattern.compile(((StringValue) parts.get(0)).value(), (int) ((IntValue) parts.get(1)).value());
-  }
-
   private static Scalar ofEnum(Class<?> type) {
     Map<String, Object> constants = new HashMap<>();
     Stream.of(type.getEnumConstants()).forEach(constant -> constants.put(((Enum<?>) constant).name(), constant));
-    Stream.of(type.getFields()).filter(field -> field.isEnumConstant()).forEach(field -> FieldLayouts.formerNames(field)
-        .forEach(former -> constants.putIfAbsent(former, constants.get(field.getName()))));
+    Stream.of(type.getFields()).filter(field -> field.isEnumConstant()).forEach(field ->
+        StoredClasses.formerNames(field).forEach(former ->
+            constants.putIfAbsent(former, constants.get(field.getName()))));
     return new Scalar(type, constant -> Value.of(((Enum<?>) constant).name()), value -> {
       Object constant = constants.get(((StringValue) value).value());
       if (constant == null) {

@@ -11,6 +11,7 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -46,7 +47,8 @@ final class NestedConstructors {
 
   private final FieldLayouts layouts;
   private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();
-  private final Set<Object> standIns = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Object> standIns = Collections.newSetFromMap(new IdentityHashMap<>(2));
+  private final Map<ObjectLayout, List<Class<?>>> madeUp = new HashMap<>();
 
   NestedConstructors(FieldLayouts layouts) {
     this.layouts = layouts;
@@ -72,13 +74,8 @@ final class NestedConstructors {
   }
 
   private Object construct(ObjectLayout layout, Function<Slot, Object> stored, Consumer<Object> onStandIn) {
-    List<Constructor<?>> all = Stream.of(layout.type.getDeclaredConstructors())
-        .filter(each -> !each.isSynthetic() && each.trySetAccessible())
-        .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
-            .thenComparing(Constructor::toString)).toList();
-    for (Constructor<?> constructor : all) {
-      List<Slot> unused = new ArrayList<>(layout.slots.stream()
-          .filter(slot -> slot.isStored && isImmutable(slot.field.getType())).toList());
+    for (Constructor<?> constructor : constructorsOf(layout)) {
+      List<Slot> unused = immutableSlots(layout);
       Object[] arguments = Stream.of(constructor.getParameters()).map(parameter -> {
         Slot slot = slotFor(parameter, unused);
         Object own = slot == null ? null : stored.apply(slot);
@@ -95,6 +92,36 @@ final class NestedConstructors {
       }
     }
     return null;
+  }
+
+  private static List<Constructor<?>> constructorsOf(ObjectLayout layout) {
+    return Stream.of(layout.type.getDeclaredConstructors())
+        .filter(each -> !each.isSynthetic() && each.trySetAccessible())
+        .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
+            .thenComparing(Constructor::toString)).toList();
+  }
+
+  private List<Slot> immutableSlots(ObjectLayout layout) {
+    return new ArrayList<>(layout.slots.stream().filter(slot -> slot.isStored && isImmutable(slot.field.getType()))
+        .toList());
+  }
+
+  /** Whether the first constructor that a restore tries gets something made up in place of data. Runs none. */
+  boolean lacksArguments(ObjectLayout layout) {
+    return madeUp(layout).stream().anyMatch(type -> !Dependencies.include(type));
+  }
+
+  /** Whether that constructor gets the object's own values for all its parameters. */
+  boolean hasAllArguments(ObjectLayout layout) {
+    return madeUp(layout).isEmpty();
+  }
+
+  private List<Class<?>> madeUp(ObjectLayout layout) {
+    return madeUp.computeIfAbsent(layout, first -> {
+      List<Slot> unused = immutableSlots(layout);
+      return constructorsOf(layout).stream().limit(1).flatMap(constructor -> Stream.of(constructor.getParameters()))
+          .filter(parameter -> slotFor(parameter, unused) == null).<Class<?>>map(Parameter::getType).toList();
+    });
   }
 
   /** The field of the parameter's name, or without names the next one of its type. */
@@ -125,35 +152,15 @@ final class NestedConstructors {
     return type == Optional.class ? Optional.empty() : Array.get(Array.newInstance(type, 1), 0);
   }
 
-  // ---------------------------------------------------------------- records, which only their constructors can make
-
-  /** @throws UnfitField if the constructor throws, or changes a component */
+  /** Runs the canonical constructor of a record. Returns null if that throws. */
   static Object record(ObjectLayout layout, Object[] components) {
-    Object record;
     try {
       Constructor<?> canonical = layout.type.getDeclaredConstructor(Stream.of(layout.type.getRecordComponents())
           .map(RecordComponent::getType).toArray(Class<?>[]::new));
       canonical.setAccessible(true);
-      record = canonical.newInstance(components);
-    } catch (ReflectiveOperationException e) {
-      throw new UnfitField("holds a " + layout.name() + ", whose constructor refuses the stored components with "
-          + (e.getCause() == null ? e : e.getCause()).getClass().getName() + "; let it accept them");
-    }
-    for (int i = 0; i < components.length; i++) {
-      Object given = components[i];
-      if (given != null && JdkScalars.of(given.getClass()) != null && !given.equals(layout.slots.get(i).get(record))) {
-        throw new UnfitField("is changed each time that the constructor of " + layout.name() + " runs; move that "
-            + "code to a static factory method").in(layout.slots.get(i).name);
-      }
-    }
-    return record;
-  }
-
-  /** Checks the first record of each class, so that such a constructor is found before a state depends on it. */
-  void requireKeptComponents(ObjectLayout layout, Record record) {
-    if (!layout.isChecked) {
-      record(layout, layout.slots.stream().map(slot -> slot.get(record)).toArray());
-      layout.isChecked = true;
+      return canonical.newInstance(components);
+    } catch (ReflectiveOperationException refused) {
+      return null;
     }
   }
 
@@ -165,9 +172,14 @@ final class NestedConstructors {
         first -> Optional.ofNullable(construct(layout, slot -> slot.get(model), standIns::add))).orElse(null);
   }
 
-  /** Whether the constructor of a sample has got this in place of a real argument. */
-  boolean isStandIn(Object object) {
-    return standIns.contains(object);
+  /** Whether a restore would leave a final field with what the constructor has got in place of its argument. */
+  boolean losesArgument(ObjectLayout layout, Slot slot, Object model) {
+    if (!Modifier.isFinal(slot.field.getModifiers())
+        || madeUp(layout).stream().noneMatch(slot.field.getType()::isAssignableFrom)) {
+      return false;
+    }
+    Object sample = model instanceof Record ? null : sample(layout, model);
+    return sample == null || slot.get(sample) == null || standIns.contains(slot.get(sample));
   }
 
   boolean isFunction(Object object) {

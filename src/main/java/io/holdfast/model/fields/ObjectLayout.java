@@ -16,7 +16,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,12 +31,11 @@ final class ObjectLayout implements FieldLayout {
   final Items base;
   /** The class with the type arguments that it gives its base. */
   final JavaType itemTypes;
-  /** Whether it is a hash table of its own, whose arrays are laid out by the hash codes of its keys. */
-  final boolean isTable;
+  final LibraryTables.Kind tableKind;
+  final boolean keepsHashCodes;
   final boolean hashesByIdentity;
   final boolean isAnonymous;
-  /** Of a record: whether its constructor is known to leave its components as they are. */
-  boolean isChecked;
+  boolean wasWritten;
   private final Class<?> firstOwn; // the class just below the JDK's
 
   /** One field. */
@@ -50,16 +48,25 @@ final class ObjectLayout implements FieldLayout {
     /** False if it is transient, a dependency, or named by the deployment. */
     final boolean isStored;
     final boolean isDependency;
+    /** Whether the deployment leaves it out. */
+    final boolean isNamed;
+    /** Whether only the keyword leaves it out. */
+    final boolean isTransient;
+    /** Such a field is stored unless it is as the factory has made it. */
+    final boolean holdsAddresses;
 
-    private Slot(Field field, String name, boolean isLeftOut) {
+    private Slot(Field field, String name, boolean isNamed, boolean isTransient) {
       this.field = field;
       field.setAccessible(true);
       this.name = name;
       key = new SerializedString(name.startsWith("$") ? "$" + name : name);
       type = TypeFactory.defaultInstance().constructType(field.getGenericType());
-      formerNames = FieldLayouts.formerNames(field);
-      isDependency = !isLeftOut && Dependencies.include(type);
-      isStored = !isLeftOut && !isDependency;
+      formerNames = StoredClasses.formerNames(field);
+      this.isNamed = isNamed;
+      this.isTransient = isTransient && !isNamed;
+      holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
+      isDependency = !isNamed && !isTransient && !holdsAddresses && Dependencies.include(type);
+      isStored = !isNamed && !isTransient && !isDependency;
     }
 
     Object get(Object owner) {
@@ -72,9 +79,14 @@ final class ObjectLayout implements FieldLayout {
 
     void set(Object owner, Object value) {
       try {
-        field.set(owner, value);
-      } catch (IllegalAccessException e) {
-        throw new IllegalStateException(e);
+        if (owner instanceof Record) {
+          JdkAccess.set(field, owner, value);
+        } else {
+          field.set(owner, value);
+        }
+      } catch (IllegalAccessException denied) {
+        throw new UnfitField("is final, and this JVM does not let it be set; start the JVM with "
+            + "--enable-final-field-mutation=ALL-UNNAMED").in(name);
       }
     }
   }
@@ -91,9 +103,9 @@ final class ObjectLayout implements FieldLayout {
     Set<String> names = new HashSet<>();
     fieldsOf(lineage).forEach(field -> slots.add(new Slot(field, names.add(field.getName()) ? field.getName()
         : field.getDeclaringClass().getSimpleName() + "." + field.getName(),
-        isNamed.test(field) || Modifier.isTransient(field.getModifiers()) && !writesItself)));
-    isTable = base == null && (Map.class.isAssignableFrom(type) || Set.class.isAssignableFrom(type))
-        && slots.stream().anyMatch(slot -> slot.type.isArrayType());
+        isNamed.test(field), Modifier.isTransient(field.getModifiers()) && !writesItself)));
+    tableKind = base != null || type.isRecord() ? LibraryTables.Kind.NONE : LibraryTables.kindOf(type, slots);
+    keepsHashCodes = Hashing.seemsToKeepCodes(this);
     hashesByIdentity = Stream.of(type.getMethods())
         .anyMatch(method -> method.getName().equals("hashCode") && method.getDeclaringClass() == Object.class);
     isAnonymous = type.isAnonymousClass();

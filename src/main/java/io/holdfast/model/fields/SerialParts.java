@@ -7,10 +7,12 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 
 /**
  * Looks into the few JDK objects whose fields are closed and have no getter, by way of their documented serial forms.
@@ -25,8 +27,13 @@ final class SerialParts {
 
   /** Returns the object as it would be serialized, and then the distinct objects in its fields. */
   static List<Object> of(Object object) {
+    return write(object, OutputStream.nullOutputStream());
+  }
+
+  /** Writes the object with null in place of its parts. */
+  private static List<Object> write(Object object, OutputStream stream) {
     List<Object> parts = new ArrayList<>();
-    try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
+    try (ObjectOutputStream out = new ObjectOutputStream(stream) {
       {
         enableReplaceObject(true);
       }
@@ -42,6 +49,13 @@ final class SerialParts {
       throw new UnfitField("holds a " + object.getClass().getName() + ", whose parts cannot be read");
     }
     return parts;
+  }
+
+  /** A stream of a Pattern ends with its flags, and one byte for the null in place of its text. */
+  static int flagsOf(Pattern pattern) {
+    ByteArrayOutputStream stream = new ByteArrayOutputStream();
+    write(pattern, stream);
+    return ByteBuffer.wrap(stream.toByteArray()).getInt(stream.size() - 1 - Integer.BYTES);
   }
 
   static byte[] ofRandom(Random random) {

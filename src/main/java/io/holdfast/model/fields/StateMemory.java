@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** What an instance's state has that its fields do not. The reader begins it, and each write carries it on. */
 final class StateMemory {
-  /** What a field that is not stored holds, though it is not in the state and no constructor would supply it. */
+  /** What fields that are not stored hold, and the last pass has not met. The next one names the field. */
   final Set<Object> outside = Collections.newSetFromMap(new IdentityHashMap<>(2));
   /** The numbers of the objects that are reachable twice. */
   Map<Object, Long> ids = new IdentityHashMap<>(2);

@@ -2,6 +2,8 @@ package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.type.TypeParser;
+import com.fasterxml.jackson.databind.util.LRUMap;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceScope;
@@ -21,6 +23,23 @@ import java.util.Map;
 final class StoredProxies {
   /** No class has this name, so a host that knows no stored proxies refuses the state. */
   private static final String MARK = "stored proxy";
+
+  /** Jackson itself would initialize each class that a type names. */
+  private static final class Types extends TypeFactory {
+    private static final long serialVersionUID = 1;
+    private final transient ClassLoader loader;
+
+    Types(ClassLoader loader) {
+      super(new LRUMap<>(1, 16), new TypeParser(null), null, loader);
+      this.loader = loader;
+    }
+
+    @Override
+    public Class<?> findClass(String name) throws ClassNotFoundException {
+      Class<?> primitive = _findPrimitive(name);
+      return primitive != null ? primitive : Class.forName(name, false, loader);
+    }
+  }
 
   private StoredProxies() {
   }
@@ -54,17 +73,18 @@ final class StoredProxies {
         proxy.knownReference());
   }
 
-  static Object read(DictValue stored, JavaType declared, ClassLoader loader) {
+  static Object read(DictValue stored, JavaType declared, JavaType bound, ClassLoader loader) {
     String name = ((StringValue) stored.get(StateKeys.PROXY)).value();
     JavaType type;
     try {
-      type = TypeFactory.defaultInstance().withClassLoader(loader).constructFromCanonical(name);
+      type = new TypeParser(new Types(loader)).parse(name);
     } catch (IllegalArgumentException renamed) {
       if (!declared.isInterface()) {
         throw new UnfitField("has stored a proxy of " + name + ", and there is no such interface; add it again");
       }
       type = declared;
     }
+    Bounds.require(bound, type.getRawClass());
     return ReferenceScope.current().resolve((RefValue) stored.get(StateKeys.DATA), type);
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.model.fields;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A field cannot be stored, or cannot take what is stored. The message names fields and classes, never data. */
@@ -12,6 +13,8 @@ public final class UnfitField extends RuntimeException {
 
   private final Deque<String> steps = new ArrayDeque<>();
   private final boolean isTooLarge;
+  /** What a mere warning is about; null for a refusal. */
+  private transient Object subject;
 
   UnfitField(String why) {
     this(why, false);
@@ -20,6 +23,25 @@ public final class UnfitField extends RuntimeException {
   UnfitField(String why, boolean isTooLarge) {
     super(why, null, false, false);
     this.isTooLarge = isTooLarge;
+  }
+
+  /** A warning. A writer throws it to learn the path of the field, and then begins again. */
+  static UnfitField doubt(Object subject, String why) {
+    UnfitField doubt = new UnfitField(why);
+    doubt.subject = subject;
+    return doubt;
+  }
+
+  /** Returns null unless it is a {@link #doubt}. */
+  Object subject() {
+    return subject;
+  }
+
+  UnfitField at(List<String> path) {
+    for (int i = path.size() - 1; i >= 0; i--) {
+      in(path.get(i));
+    }
+    return this;
   }
 
   /** Adds the field or item around those that it has. */

@@ -202,7 +202,7 @@ class ChangedFieldsTest {
       "{'cells':[{'number':'secret'}]}|its field cells[].number is declared as int",
       "{'cells':{'number':1}}|its field cells is declared as java.util.List",
       "{'scores':[1]}|its field scores is declared as java.util.Map",
-      "{'names':['secret','secret']}|the collection names, which cannot take all stored items"})
+      "{'names':['secret','secret']}|its field names cannot take all stored items"})
   void aFieldThatNoLongerFitsIsNamed(String json, String why) {
     assertThatThrownBy(() -> typed(json)).isInstanceOf(UnfitField.class).hasMessageContaining(why)
         .hasMessageNotContaining("secret");

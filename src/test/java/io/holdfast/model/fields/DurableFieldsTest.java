@@ -30,7 +30,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
@@ -427,12 +426,6 @@ class DurableFieldsTest {
     assertThat(team.upper).isEqualTo("RED");
   }
 
-  record Prefixed(String text) {
-    Prefixed {
-      text = "+" + text;
-    }
-  }
-
   static Stream<Arguments> unstorable() {
     List<Object> inside = new ArrayList<>();
     Object cycle = List.of(inside);
@@ -450,7 +443,6 @@ class DurableFieldsTest {
         Arguments.of(new IllegalStateException(), "whose fields are closed"),
         Arguments.of(List.of(new ReentrantLock()), "its field any[] holds a java.util.concurrent.locks.ReentrantLock"),
         Arguments.of(new Team("red", LoggerFactory.getLogger("other")), "its field any.log is not stored, and no"),
-        Arguments.of(new Prefixed("a"), "its field any.text is changed each time that the constructor"),
         Arguments.of(new Locale("x-secret"), "would come back changed"),
         Arguments.of(new AtomicReference<>(cycle), "leads back to"),
         Arguments.of(deep, "more than 90 deep"),
@@ -463,12 +455,5 @@ class DurableFieldsTest {
   void whatCannotBeCopiedIsRefusedByItsPathAndWithoutItsData(Object value, String why) {
     assertThatThrownBy(() -> stored(Box::new, box -> box.any = value)).isInstanceOf(UnfitField.class)
         .hasMessageContaining(why).hasMessageNotContaining("secret");
-  }
-
-  @Test
-  void aLibrarysHashTableRefusesKeysThatHashByIdentity() {
-    Collection<Object> keys = List.of(DayOfWeek.MONDAY, new Link());
-    keys.forEach(key -> assertThatThrownBy(() -> stored(com.google.common.collect.HashBiMap::create,
-        map -> map.put(key, 1))).hasMessageContaining("differs in the next JVM"));
   }
 }

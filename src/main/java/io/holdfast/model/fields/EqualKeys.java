@@ -1,0 +1,129 @@
+package io.holdfast.model.fields;
+
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Fills a set or map without asking its keys. Calls may have changed two keys until they are equal, or the order may
+ * depend on a field that is not stored. The collection had them all, and so has its copy.
+ */
+@SuppressWarnings({"unchecked", "serial"}) // the items were read as its declared types
+final class EqualKeys {
+  /** Takes the place of a key, and equals nothing. */
+  private static final class StandIn {
+    final Object key;
+
+    StandIn(Object key) {
+      this.key = key;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+      return key.hashCode();
+    }
+  }
+
+  private EqualKeys() {
+  }
+
+  /**
+   * Returns false if no call can have caused this, or if the collection is of another kind.
+   *
+   * @param items of a map: a key, its value, and so on
+   */
+  static boolean fill(Object container, List<Object> items) {
+    boolean isMap = container instanceof Map;
+    List<Object> keys = new ArrayList<>();
+    Set<Object> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (int i = 0; i < items.size(); i += isMap ? 2 : 1) {
+      keys.add(items.get(i));
+      distinct.add(items.get(i));
+    }
+    boolean canChange = JdkContainers.comparatorOf(container) != null
+        || keys.stream().anyMatch(key -> key != null && JdkScalars.of(key.getClass()) == null);
+    if (!canChange || distinct.size() < keys.size() || distinct.contains(null)) {
+      return false;
+    } else if (container instanceof TreeSet<?> set) {
+      fill((TreeSet<Object>) set, keys);
+    } else if (container instanceof TreeMap<?, ?> map) {
+      fill((TreeMap<Object, Object>) map, items);
+    } else if (JdkAccess.IS_OPEN && (container instanceof HashMap || container instanceof HashSet)) {
+      return fillHashed(container, items);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** An empty tree takes the items of a sorted collection with its comparator as they come. */
+  private static void fill(TreeSet<Object> set, List<Object> keys) {
+    set.clear();
+    set.addAll(new TreeSet<>(set.comparator()) {
+      @Override
+      public Iterator<Object> iterator() {
+        return keys.iterator();
+      }
+
+      @Override
+      public int size() {
+        return keys.size();
+      }
+    });
+  }
+
+  private static void fill(TreeMap<Object, Object> map, List<Object> items) {
+    List<Object> entries = new ArrayList<>();
+    for (int i = 0; i < items.size(); i += 2) {
+      entries.add(new AbstractMap.SimpleEntry<>(items.get(i), items.get(i + 1)));
+    }
+    TreeSet<Object> sorted = new TreeSet<>((Comparator<Object>) null);
+    fill(sorted, entries);
+    map.clear();
+    map.putAll(new TreeMap<>(map.comparator()) {
+      @Override
+      public Set<Map.Entry<Object, Object>> entrySet() {
+        return (Set<Map.Entry<Object, Object>>) (Set<?>) sorted;
+      }
+
+      @Override
+      public int size() {
+        return entries.size();
+      }
+    });
+  }
+
+  private static boolean fillHashed(Object container, List<Object> items) {
+    Map<Object, Object> map = (Map<Object, Object>) (container instanceof HashSet<?> set ? JdkAccess.mapOf(set)
+        : container);
+    map.clear();
+    try {
+      for (int i = 0; i < items.size(); i++) {
+        if (container == map) {
+          map.put(new StandIn(items.get(i)), items.get(++i));
+        } else {
+          ((Set<Object>) container).add(new StandIn(items.get(i)));
+        }
+      }
+    } catch (RuntimeException hashCodeThrows) {
+      return false;
+    }
+    map.entrySet().forEach(entry -> JdkAccess.setKey(entry, ((StandIn) entry.getKey()).key));
+    return true;
+  }
+}

@@ -1,0 +1,84 @@
+package io.holdfast.model.fields;
+
+import io.holdfast.model.fields.LibraryTables.Kind;
+import java.math.MathContext;
+import java.util.Currency;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The objects around a place in a state whose fields may depend on the hash codes of what they hold. A writer asks it
+ * about each object whose hash code differs in the next JVM.
+ *
+ * @param fixed a set or map with a table that no restore can rebuild; null for none. Such an object is refused there
+ * @param suspect an object that only seems to keep hash codes; null for none. That gets a warning
+ * @param rebuilt the nearest table that a restore rebuilds, with the nodes of its package; null for none
+ */
+record Hashing(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebuilt) {
+  static final Hashing NONE = new Hashing(null, null, null);
+  private static final Pattern HASH_FIELD = Pattern.compile("(?i)_?(cached)?hash(code)?");
+
+  /** Whether a class looks like a hash table of another kind, or caches its own hash code. */
+  static boolean seemsToKeepCodes(ObjectLayout layout) {
+    boolean holdsJdkTable = layout.base != null || layout.slots.stream().anyMatch(slot -> slot.type.isMapLikeType());
+    return layout.slots.stream().anyMatch(slot -> slot.isStored && slot.field.getType() == int.class
+        && HASH_FIELD.matcher(slot.field.getName()).matches())
+        || layout.type.getSimpleName().contains("Hash") && !holdsJdkTable
+            && (Iterable.class.isAssignableFrom(layout.type) || Map.class.isAssignableFrom(layout.type)
+                || layout.slots.stream().anyMatch(slot -> slot.field.getType() == Object[].class));
+  }
+
+  /** Returns what is around the fields of such an object. */
+  Hashing inside(ObjectLayout layout) {
+    if (layout.tableKind == Kind.FIXED) {
+      boolean isKeyed = Map.class.isAssignableFrom(layout.type) || Set.class.isAssignableFrom(layout.type);
+      return new Hashing(isKeyed ? layout : fixed, isKeyed || layout.keepsHashCodes ? layout : suspect, null);
+    } else if (layout.tableKind != Kind.NONE) {
+      return new Hashing(fixed, suspect, layout);
+    }
+    return layout.keepsHashCodes && (rebuilt == null || !isOfVendor(layout, rebuilt))
+        ? new Hashing(fixed, layout, rebuilt) : this;
+  }
+
+  /** A table inherits its nodes, so they are in the package of one of its superclasses. */
+  private static boolean isOfVendor(ObjectLayout node, ObjectLayout table) {
+    return table.slots.stream()
+        .anyMatch(slot -> slot.field.getDeclaringClass().getPackageName().equals(node.type.getPackageName()));
+  }
+
+  void checkScalar(Object scalar, FieldWarnings warnings) {
+    if (scalar instanceof Enum) {
+      check(warnings);
+    } else if (scalar instanceof Currency || scalar instanceof Class || scalar instanceof Pattern
+        || scalar instanceof MathContext) {
+      warn(warnings);
+    }
+  }
+
+  /** The nodes of a table have no hash code of their own, but are not its keys. */
+  void checkObject(ObjectLayout layout, FieldWarnings warnings) {
+    ObjectLayout around = fixed != null ? fixed : suspect;
+    if (around != null && layout.hashesByIdentity
+        && !layout.type.getPackageName().equals(around.type.getPackageName())) {
+      check(warnings);
+    }
+  }
+
+  /** The place holds an object that hashes by its identity. */
+  void check(FieldWarnings warnings) {
+    if (fixed != null) {
+      throw new UnfitField("is inside a " + fixed.name() + ", and has a hash code that differs in the next JVM; use "
+          + "a collection of the JDK");
+    }
+    warn(warnings);
+  }
+
+  private void warn(FieldWarnings warnings) {
+    if (suspect != null && warnings.lacks(suspect)) {
+      throw UnfitField.doubt(suspect, "has a hash code that differs in the next JVM, and is inside a " + suspect.name()
+          + ", which seems to keep hash codes. If it does, lookups fail after a restore; use a collection of the JDK, "
+          + "and compute a hash code each time");
+    }
+  }
+}

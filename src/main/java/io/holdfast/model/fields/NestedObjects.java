@@ -1,0 +1,103 @@
+package io.holdfast.model.fields;
+
+import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.value.Value;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Makes the objects that calls have created, for one reader, and warns where a constructor may get a field wrong. */
+final class NestedObjects {
+  private static final String ADD_CONSTRUCTOR = "add a constructor without parameters, which may be private";
+
+  private final FieldLayouts layouts;
+  private final NestedConstructors constructors;
+  private final Collection<String> path;
+
+  /** @param path where the reader is */
+  NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Collection<String> path) {
+    this.layouts = layouts;
+    this.constructors = constructors;
+    this.path = path;
+  }
+
+  /**
+   * Returns an object that has the fields which the state lacks.
+   *
+   * @param needed the fields that only a constructor can supply
+   * @param values reads a stored field
+   */
+  Object make(ObjectLayout layout, Set<Slot> stored, List<Slot> needed, Function<Slot, Object> values) {
+    if (layout.base == null && needed.isEmpty() && stored.size() == layout.slots.size()) {
+      return NestedConstructors.bare(layout.type);
+    }
+    Object object = constructors.construct(layout, values);
+    if (object == null && (layout.base != null || needed.stream().anyMatch(stored::contains)
+        || !needed.isEmpty() && !layouts.choice.isRebuilt())) {
+      UnfitField unfit = new UnfitField("needs its value from a constructor of " + layout.name() + ", and each one "
+          + "throws; " + ADD_CONSTRUCTOR);
+      throw needed.isEmpty() ? unfit : unfit.in(needed.get(0).name);
+    }
+    for (Slot slot : layout.slots) {
+      if (stored.contains(slot) || slot.isNamed || !layouts.warnings.lacks(slot)
+          || layouts.choice.isRebuilt() && !slot.isDependency) {
+        continue;
+      } else if (object == null) {
+        warn(slot, "is not stored, and may be null or zero after this restore, because each constructor of "
+            + layout.name() + " throws; " + ADD_CONSTRUCTOR);
+      } else if (constructors.lacksArguments(layout) && !slot.isDependency && !slot.holdsAddresses
+          && !isDependency(slot.get(object))) {
+        warn(slot, (slot.isStored ? "is new" : "is not stored") + ", so it has only what a constructor of "
+            + layout.name() + " gives it" + UnstoredFields.MADE_UP + UnstoredFields.REBUILD
+            + (slot.isStored ? ", or " + ADD_CONSTRUCTOR : UnstoredFields.orName(slot)));
+      }
+    }
+    return object != null ? object : NestedConstructors.bare(layout.type);
+  }
+
+  private boolean isDependency(Object value) {
+    return value != null
+        && (value.getClass() == Object.class || layouts.of(value.getClass()) instanceof FieldLayout.Given);
+  }
+
+  /**
+   * Gives a record its components. Its constructor runs only if one is new or null, to supply a default for that one.
+   *
+   * @param stored for each component; null if it is new
+   */
+  void fillRecord(Object record, ObjectLayout layout, Object[] components, List<Value> stored) {
+    boolean lacksSome = stored.stream().anyMatch(value -> value == null || value == Value.none());
+    Object defaults = lacksSome ? NestedConstructors.record(layout, components) : null;
+    for (int i = 0; i < components.length; i++) {
+      Slot slot = layout.slots.get(i);
+      boolean isLacking = stored.get(i) == null || components[i] == null;
+      slot.set(record, isLacking && defaults != null ? slot.get(defaults) : components[i]);
+      if (stored.get(i) == null && slot.isStored && defaults == null) {
+        warn(slot, "is new, and stays null or zero, because the constructor of " + layout.name() + " throws; let it "
+            + "accept the stored components");
+      }
+    }
+  }
+
+  /** The only way to make a record without {@link JdkAccess}. */
+  Object constructRecord(ObjectLayout layout, Object[] components) {
+    Object record = NestedConstructors.record(layout, components);
+    if (record == null) {
+      throw new UnfitField("holds a " + layout.name() + ", whose constructor refuses the stored components; let it "
+          + "accept them");
+    }
+    for (int i = 0; i < components.length; i++) {
+      Object given = components[i];
+      if (given != null && JdkScalars.of(given.getClass()) != null && !given.equals(layout.slots.get(i).get(record))) {
+        throw new UnfitField("is changed each time that the constructor of " + layout.name() + " runs; move that "
+            + "code to a static factory method").in(layout.slots.get(i).name);
+      }
+    }
+    return record;
+  }
+
+  private void warn(Slot slot, String why) {
+    layouts.warnings.add(UnfitField.doubt(slot, why).in(slot.name).at(List.copyOf(path)));
+  }
+}

@@ -1,0 +1,70 @@
+package io.holdfast.model.fields;
+
+import static io.holdfast.model.fields.DurableFieldsTest.stored;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.model.fields.HardFields.Case;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ValueJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What was acknowledged comes back, whatever the classes in the state would say to it now. */
+class ExactCopiesTest {
+  @AfterEach
+  void turnTheClockBack() {
+    HardFields.IS_LATER.remove();
+  }
+
+  static Stream<Case<?>> cases() {
+    return HardFields.all();
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  <T> void aStateComesBackThroughTwoRestores(Case<T> each) {
+    restoreTwice(each, stored(each.factory(), each.calls()));
+  }
+
+  /** Another JVM has written these, so its hash codes were different. */
+  static Stream<Arguments> released() throws IOException {
+    Map<String, Case<?>> byName = cases().collect(Collectors.toMap(Case::name, each -> each));
+    return Files.readAllLines(Path.of("src/test/resources/golden/fields-cdba6df2.txt")).stream()
+        .map(line -> line.split("\t")).map(parts -> Arguments.of(byName.get(parts[0]), parts[1]));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("released")
+  <T> void aStateOfTheFirstReleaseWithDurableFieldsOpensWhole(Case<T> each, String json) {
+    restoreTwice(each, (DictValue) ValueJson.fromText(json));
+  }
+
+  private static <T> void restoreTwice(Case<T> each, DictValue first) {
+    DictValue state = first;
+    for (int restores = 0; restores < 2; restores++) {
+      HardFields.IS_LATER.set(true);
+      T copy = each.factory().get();
+      DurableFields fields = new DurableFields(copy, Set.of());
+      assertThat(fields.restore(state)).isEmpty();
+      DictValue next = fields.changed();
+      assertThat(fields.changed()).as("an idle object writes nothing").isNull();
+      state = next == null ? state : next;
+      each.check().accept(copy);
+    }
+  }
+
+  @Test
+  void thisJvmGivesWhatAnExactCopyNeeds() {
+    assertThat(JdkAccess.IS_OPEN).isTrue();
+  }
+}
