@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OrderlyStopTest {
   private static final String KEY = "a key of hosts and clients";
   /** A stop that does not wait for the call has cut it off by then. */
-  private static final long HEAD_START_MS = 300;
+  private static final long HEAD_START_MS = 700;
 
   @TempDir
   private Path directory;
@@ -101,6 +101,22 @@ class OrderlyStopTest {
     deployHost(outside);
     deployInvoices(outside);
     assertThat(await(await(SharedObjects.connect(outside)).call("invoices", "send"))).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void soDoesAHostWithoutAVerticleWhenVertxCloses() {
+    Vertx vertx = Vertx.vertx();
+    Host host = await(Host.start(vertx, new HostOptions().setData(directory)));
+    deployInvoices(vertx);
+    Future<Value> answer = TestCall.call(host, "invoices", "send");
+    until("the call runs", () -> effects.contains("send"));
+
+    Future<Void> closed = vertx.close();
+    mayFinish.completeOnTimeout(null, HEAD_START_MS, TimeUnit.MILLISECONDS);
+    await(closed);
+
+    assertThat(answer.result()).isEqualTo(Value.of(1));
+    assertThat(effects).containsExactly("send", "close");
   }
 
   @Test

@@ -113,7 +113,7 @@ class OrderlyStopScriptsTest {
         case REENTRANT -> SharedVerticle.singleton(name, Shop.class, factory).reentrant();
         case DURABLE, DURABLE_ON_WORKER -> SharedVerticle.durable(name, Shop.class, factory);
       };
-      DeploymentOptions options = new DeploymentOptions()
+      DeploymentOptions options = new DeploymentOptions().setWorkerPoolName("shops")
           .setThreadingModel(style.name().endsWith("WORKER") ? ThreadingModel.WORKER : ThreadingModel.EVENT_LOOP);
       deployments.put(at, world.await("a deployment", at.ask(host -> host.vertx().deployVerticle(verticle, options))));
     }
@@ -202,8 +202,8 @@ class OrderlyStopScriptsTest {
   @EnumSource
   void theSuccessorWaitsForACloseThatTakesSeconds(Departure how) {
     script(1, Style.SINGLETON_ON_WORKER, () -> {
-      leader().worker.hold();
-      world.after(7_000, leader().worker::release);
+      leader().namedPool.hold();
+      world.after(7_000, leader().namedPool::release);
 
       depart(how);
 
@@ -213,9 +213,28 @@ class OrderlyStopScriptsTest {
   }
 
   @Test
+  void withoutALogTheSuccessorWaitsForSuchACloseToo() {
+    SimulatedCluster.inMemory(Seeds.of(1), started -> {
+      for (SimulatedHost at : started.hosts()) {
+        started.world.await("a deployment", at.ask(host -> host.vertx().deployVerticle(
+            SharedVerticle.singleton(SHOP, Shop.class, () -> new Shop(this, at, SHOP)),
+            new DeploymentOptions().setWorkerPoolName("shops").setThreadingModel(ThreadingModel.WORKER))));
+      }
+      SimulatedHost first = started.hosts().get(0);
+      first.namedPool.hold();
+      started.world.after(7_000, first.namedPool::release);
+
+      first.ask(Host::stop);
+
+      started.world.until("the successor", 15_000, () -> effects.size() == 3);
+      assertThat(effects).containsExactly("open shop", "close shop", "open shop");
+    });
+  }
+
+  @Test
   void aCloseThatHangsEndsWithTheTimeOfTheStop() {
     script(1, Style.SINGLETON_ON_WORKER, () -> {
-      leader().worker.hold();
+      leader().namedPool.hold();
 
       stop(leader());
 

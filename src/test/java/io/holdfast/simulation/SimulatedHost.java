@@ -49,7 +49,8 @@ final class SimulatedHost {
   /** Where the calls of its clients arrive. */
   final SimulatedThread entrance;
   final SimulatedLog log; // of partition 0; null if it has no data directory
-  SimulatedThread worker; // of its Vert.x; null before it starts
+  /** The thread of the worker pools that deployments name; null until one does. */
+  SimulatedThread namedPool;
   long usedHeap;
   /** Its listeners are closed. */
   boolean isStopping;
@@ -98,7 +99,7 @@ final class SimulatedHost {
 
   private Vertx vertx() {
     SimulatedThread loop = thread();
-    worker = thread();
+    SimulatedThread worker = thread();
     io.vertx.core.spi.transport.Transport sockets = io.vertx.core.transport.Transport.NIO.implementation();
     Object withLoop = Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[] {io.vertx.core.spi.transport.Transport.class},
@@ -106,11 +107,16 @@ final class SimulatedHost {
             : method.invoke(sockets, arguments));
     Vertx vertx = VertxBootstrap.create().options(OPTIONS).serviceProviders(List.of()).verticleFactories(List.of())
         .transport((io.vertx.core.spi.transport.Transport) withLoop)
-        .executorServiceFactory((factory, least, most) -> worker).init().vertx();
+        .executorServiceFactory((factory, least, most) -> host == null ? worker : namedPool()).init().vertx();
     ((VertxInternal) vertx).blockedThreadChecker().close(); // its only real thread
     OwnThreads.substitute(vertx, worker);
     return vertx.exceptionHandler(e -> world.require(false,
         () -> e instanceof AssertionError ? e.getMessage() : this + " has thrown " + e));
+  }
+
+  private SimulatedThread namedPool() {
+    namedPool = namedPool == null ? thread() : namedPool;
+    return namedPool;
   }
 
   Host host() {

@@ -177,12 +177,19 @@ public final class RecipeObjects implements Recipes.Runner {
 
   private Future<Void> withdraw(String name) {
     return here(name).compose(object -> object == null ? Future.succeededFuture()
-        : object.update().otherwiseEmpty().compose(closed -> {
+        : object.update().otherwiseEmpty().compose(retired -> awaitClose(name)).compose(closed -> {
           if (directory.spreadsObjects() && (isLeaving || recipes.find(name) == null)) {
             withdrawn.add(name);
           }
           return passOn(name);
         }));
+  }
+
+  /** An undeployment waits only a few seconds for {@code close()}. A stop waits for as long as its time lasts. */
+  private Future<Void> awaitClose(String name) {
+    ObjectVerticle object = objects.running(name);
+    return !isLeaving || object == null || object.standing() == null ? Future.succeededFuture()
+        : Future.future(closed -> object.run(() -> object.standing().suspend().onComplete(closed)));
   }
 
   /** The host stops. Without a log, it gives its objects to the nodes that can run them. */
