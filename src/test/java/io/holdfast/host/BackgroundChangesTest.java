@@ -103,6 +103,10 @@ class BackgroundChangesTest {
       return Promise.<Void>promise().future();
     }
 
+    public Future<Void> hang() {
+      return Promise.<Void>promise().future();
+    }
+
     /** What closing changes must not be stored. */
     @Override
     public void close() {
@@ -140,7 +144,7 @@ class BackgroundChangesTest {
       verticle = SharedVerticle.durable(name, Counter.class, () -> {
         made.incrementAndGet();
         return instance = hasForm ? new FormCounter() : new Counter();
-      }, "get", "add", "addLater", "addAndHang").reading("get");
+      }, "get", "add", "addLater", "addAndHang", "hang").reading("get", "hang");
       options = new DeploymentOptions().setThreadingModel(model);
     }
 
@@ -276,6 +280,17 @@ class BackgroundChangesTest {
         .forEach(call -> assertThat(failureOf(call)).isInstanceOf(Unknown.class));
 
     assertThat(all).allSatisfy(one -> assertThat(one.call("get")).isEqualTo(Value.of(0)));
+  }
+
+  @Test
+  void anAbortedReadTakesNoChangeWithIt() {
+    List<Subject> all = subjects("counter").stream()
+        .map(one -> one.deploy(one.verticle.timeLimit(Duration.ofMillis(20)))).toList();
+    for (Subject one : all) {
+      one.instance.add();
+      assertThat(failureOf(objects.call(one.name, "hang"))).isInstanceOf(Unknown.class);
+      assertThat(one.call("get")).as(one.name).isEqualTo(Value.of(1));
+    }
   }
 
   @Test

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Durable objects and singletons in a cluster without a log. */
 @LongTest
@@ -64,6 +66,23 @@ class StandingInMemoryTest {
     }
     assertThat(await(bob.raise(1))).isEqualTo(++salary);
     assertThat(made).containsExactlyInAnyOrderElementsOf(nodes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aChangeWithoutACallMovesWithIt(boolean stops) {
+    Vertx next = cluster.join("a");
+    await(start(next));
+    Vertx first = cluster.join("b");
+    Host leaving = await(start(first));
+    Employee instance = new Employee();
+    String id = await(first.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> instance)));
+    await(deploy(next));
+    assertThat(await(bob(next).raise(1))).isEqualTo(1001);
+
+    instance.raise(10);
+    await(stops ? leaving.stop() : first.undeploy(id));
+    assertThat(await(bob(next).raise(1))).isEqualTo(1012);
   }
 
   @Test

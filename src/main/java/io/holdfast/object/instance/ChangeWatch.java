@@ -1,6 +1,7 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.object.ContextActivity;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.instance.IdleRounds.Urgency;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -45,8 +47,11 @@ final class ChangeWatch extends IdleRounds.Member {
     void found(DictValue changed);
 
     void cannotStore(String why);
+  }
 
-    void warn(String sentence);
+  /** Runs a method of the instance, and returns its result or its Future. */
+  interface MethodRun {
+    Object run() throws Throwable;
   }
 
   /**
@@ -62,6 +67,7 @@ final class ChangeWatch extends IdleRounds.Member {
   private final InstanceState state;
   private final ContextActivity activity;
   private final IdleRounds rounds;
+  private final ClassNotes notes;
   private final Owner owner;
   private final boolean isOnLoop;
   private final AtomicBoolean isPlanned = new AtomicBoolean();
@@ -79,14 +85,14 @@ final class ChangeWatch extends IdleRounds.Member {
   private boolean hasRead; // a method that only reads has run since the latest comparison
   private boolean awaitsReads;
 
-  ChangeWatch(ObjectEnvironment host, InstanceState state, ContextActivity activity, IdleRounds rounds, Owner owner,
-      boolean hasThreads) {
+  ChangeWatch(ObjectEnvironment host, InstanceState state, ContextActivity activity, IdleRounds rounds,
+      ClassNotes notes, Owner owner) {
     this.host = host;
     this.state = state;
     this.activity = activity;
     this.rounds = rounds;
     this.owner = owner;
-    this.hasThreads = hasThreads;
+    this.notes = notes;
     isOnLoop = activity.context().isEventLoopContext();
   }
 
@@ -100,7 +106,8 @@ final class ChangeWatch extends IdleRounds.Member {
     }
   }
 
-  void start() {
+  void start(boolean holdsThreads) {
+    hasThreads = holdsThreads;
     state.beforeLook = activity::takeUnseen;
     activity.onHandler(this::plan);
     rounds.add(this, host, activity.context());
@@ -119,23 +126,41 @@ final class ChangeWatch extends IdleRounds.Member {
 
   // ---------------------------------------------------------------- calls
 
-  void writeBegins() {
+  /** Runs a method that may change the state, and reads that state before the result counts. */
+  Object write(MethodRun method, BooleanSupplier isAborted) {
     isWriting = true;
+    Object result;
+    try {
+      result = method.run();
+    } catch (BadArguments refused) { // the call ends without a look
+      isWriting = false;
+      activity.note();
+      throw refused;
+    } catch (Throwable thrown) {
+      result = Future.failedFuture(thrown);
+    }
+    if (result instanceof Future<?> later && !later.isComplete()) {
+      return later.transform(done -> !isAborted.getAsBoolean() && losesRace() ? afterRace(later)
+          : later.map(value -> (Object) value));
+    }
+    return losesRace() ? afterRace(result instanceof Future<?> done ? done : Future.succeededFuture(result)) : result;
   }
 
-  /** The call has ended without a look at the state. */
-  void writeIsRefused() {
-    isWriting = false;
-    activity.note();
+  private boolean losesRace() {
+    if (isOnLoop) { // a worker has looked already
+      state.lookAhead();
+    }
+    return state.hasLostRace();
   }
 
   /** @param isAbandoned whether nothing of the call may be stored */
   void callEnds(boolean reads, boolean isAbandoned) {
-    if (isAbandoned) {
-      stop();
-    } else if (reads) {
+    if (reads) {
       readEnds();
+    } else if (isAbandoned) {
+      stop();
     } else {
+      notes.tellWarnings(state);
       isWriting = false;
       lookedMs = host.clock().nowMs();
       activeMs = lookedMs;
@@ -165,7 +190,7 @@ final class ChangeWatch extends IdleRounds.Member {
   }
 
   /** Gives the outcome of a call once its look has succeeded, or has lost the race for too long. On any thread. */
-  Future<Object> afterRace(Future<?> outcome) {
+  private Future<Object> afterRace(Future<?> outcome) {
     Promise<Void> over = Promise.promise();
     host.run(() -> {
       noteOtherThread(activity.mayHaveRun());
@@ -301,9 +326,10 @@ final class ChangeWatch extends IdleRounds.Member {
 
   private void take(Comparison found, boolean followsRead) {
     owner.found(found.changed);
+    notes.tellWarnings(state);
     if (found.changed != null && followsRead && !found.isOfContext) {
       activeMs = host.clock().nowMs();
-      owner.warn("its state has changed after a method that is declared as reading. The change is stored, but only "
+      notes.warn("its state has changed after a method that is declared as reading. The change is stored, but only "
           + "after the answer. Remove that method from reading(), or let no other thread change the fields");
     } else if (found.changed != null || found.isRaced) {
       noteOtherThread(found.isOfContext);
@@ -321,7 +347,7 @@ final class ChangeWatch extends IdleRounds.Member {
     activeMs = host.clock().nowMs();
     if (!mayBeOwnContext) {
       hasThreads = true;
-      owner.warn("another thread changes its fields. Such a change is stored within a second, and may be stored half "
+      notes.warn("another thread changes its fields. Such a change is stored within a second, and may be stored half "
           + "done. Use a timer of Vert.x instead, or keep the factory's vertx.getOrCreateContext() in a field and make "
           + "the change in context.runOnContext");
     }

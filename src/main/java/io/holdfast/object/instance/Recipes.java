@@ -9,10 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -35,9 +32,7 @@ public final class Recipes {
     public final ObjectType type;
     final CallRules rules;
     final ContextInternal context;
-    final AtomicBoolean hasToldFields = new AtomicBoolean();
-    /** What the log has said about its class, in that order. */
-    final Set<String> warnings = new CopyOnWriteArraySet<>();
+    final ClassNotes notes;
     /** Completes when its latest instance is closed. */
     volatile Future<?> closed = Future.succeededFuture();
     private volatile FailedAttempt failure;
@@ -47,6 +42,7 @@ public final class Recipes {
       this.rules = rules;
       this.type = type;
       this.context = context;
+      notes = new ClassNotes(recipe.name());
     }
 
     /** Null unless the latest attempt to make an instance has failed. */

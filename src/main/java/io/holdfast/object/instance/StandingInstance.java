@@ -34,8 +34,6 @@ import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A singleton or a durable object. The object needs no class: any host can replay it, describe it and drop it. It has
@@ -48,7 +46,6 @@ public final class StandingInstance extends DescribedInstance {
   /** The key in {@code describe} that only such an object has. */
   public static final String KIND = "deployed_as";
 
-  private static final Logger log = LoggerFactory.getLogger(StandingInstance.class);
   /** How long an instance that has lost its place gets to finish a call, and then to close. */
   private static final long FAREWELL_MS = 5_000;
   private static final Backoff FACTORY_PAUSES = new Backoff(1_000, 30_000);
@@ -78,7 +75,6 @@ public final class StandingInstance extends DescribedInstance {
     private InstanceReferences references;
     private ContextActivity activity; // null if it has no state
     private ChangeWatch watch; // the same, and null until it serves
-    private List<String> warnings; // of its state, when the log last got them
     private boolean isFinishing;
     private boolean isShut; // on the context of its methods
     private volatile Object instance; // null until the factory has returned
@@ -248,12 +244,11 @@ public final class StandingInstance extends DescribedInstance {
       failures = 0;
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
-      tellFields(own.deployed);
       if (state != null) {
-        own.watch = new ChangeWatch(host(), state, own.activity, recipes.rounds, new Changes(own, state),
-            made.result().holdsThreads);
-        own.watch.start();
-        tellWarnings(own, state);
+        own.deployed.notes.tellFields(state);
+        own.watch = new ChangeWatch(host(), state, own.activity, recipes.rounds, own.deployed.notes,
+            ownerOf(own, state.version()));
+        own.watch.start(made.result().holdsThreads);
       }
       own.begun.complete();
       storeSoon();
@@ -261,60 +256,22 @@ public final class StandingInstance extends DescribedInstance {
     }
   }
 
-  private void tellFields(Deployed deployed) {
-    if (state != null && !deployed.hasToldFields.getAndSet(true)) {
-      if (!state.leftOut().isEmpty()) {
-        log.info("'{}' does not store these fields, which come from its factory: {}", objectName(),
-            String.join(", ", state.leftOut()));
+  /** Takes what an instance changes without a call. */
+  private ChangeWatch.Owner ownerOf(Life own, long version) {
+    return new ChangeWatch.Owner() {
+      @Override
+      public void found(DictValue changed) {
+        if (life == own && changed != null) {
+          unstored = new StateBecame(version, changed);
+        }
+        storeSoon();
       }
-      if (!state.unknown().isEmpty()) {
-        log.warn("'{}' has stored fields that its class lacks, and keeps them: {}. If you have renamed one, mark it "
-            + "@Formerly", objectName(), String.join(", ", state.unknown()));
+
+      @Override
+      public void cannotStore(String why) {
+        reportUnstored(why);
       }
-    }
-  }
-
-  private void tellWarnings(Life own, InstanceState its) {
-    if (own.warnings != its.warnings()) {
-      own.warnings = its.warnings();
-      own.warnings.forEach(sentence -> warn(own, sentence));
-    }
-  }
-
-  private void warn(Life own, String sentence) {
-    if (own.deployed.warnings.add(sentence)) {
-      log.warn("'{}': {}", objectName(), sentence);
-    }
-  }
-
-  /** Takes what an instance has changed without a call. */
-  private final class Changes implements ChangeWatch.Owner {
-    private final Life own;
-    private final InstanceState its;
-
-    Changes(Life own, InstanceState its) {
-      this.own = own;
-      this.its = its;
-    }
-
-    @Override
-    public void found(DictValue changed) {
-      if (life == own && changed != null) {
-        unstored = new StateBecame(its.version(), changed);
-        tellWarnings(own, its);
-      }
-      storeSoon();
-    }
-
-    @Override
-    public void cannotStore(String why) {
-      reportUnstored(why);
-    }
-
-    @Override
-    public void warn(String sentence) {
-      StandingInstance.this.warn(own, sentence);
-    }
+    };
   }
 
   private void storeSoon() {
@@ -545,7 +502,7 @@ public final class StandingInstance extends DescribedInstance {
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     Life own = life;
     Object result = own.watch == null || operation.reads() ? super.perform(operation, arguments)
-        : write(own, operation, arguments);
+        : own.watch.write(() -> super.perform(operation, arguments), () -> own.abortion != null);
     if (state != null && operation.plain().returnsReference()) {
       result = result instanceof Future<?> later ? later.map(awaited -> withoutChild(own, operation, awaited))
           : withoutChild(own, operation, result);
@@ -557,35 +514,6 @@ public final class StandingInstance extends DescribedInstance {
     own.running.put(running(), answer);
     later.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     return answer.future();
-  }
-
-  /** Runs a method that may change the state, and reads that before the result counts. */
-  private Object write(Life own, OperationModel operation, Arguments arguments) throws Throwable {
-    InstanceState its = state;
-    own.watch.writeBegins();
-    Object result;
-    try {
-      result = super.perform(operation, arguments);
-    } catch (BadArguments unrun) { // no look follows
-      own.watch.writeIsRefused();
-      throw unrun;
-    } catch (Throwable thrown) {
-      result = Future.failedFuture(thrown);
-    }
-    if (result instanceof Future<?> later && !later.isComplete()) {
-      return later.transform(done -> own.abortion == null && losesRace(own, its) ? own.watch.afterRace(later)
-          : later.map(value -> (Object) value));
-    }
-    return losesRace(own, its)
-        ? own.watch.afterRace(result instanceof Future<?> done ? done : Future.succeededFuture(result)) : result;
-  }
-
-  /** A worker has looked already. */
-  private static boolean losesRace(Life own, InstanceState its) {
-    if (own.contexts.methods().isEventLoopContext()) {
-      its.lookAhead();
-    }
-    return its.hasLostRace();
   }
 
   @Override
@@ -650,14 +578,13 @@ public final class StandingInstance extends DescribedInstance {
         commit(unstored);
       }
       refused = super.ran(operation);
-      tellWarnings(own, state);
     } else if (!operation.reads()) {
       running().markFacts();
     }
     if (own.watch != null) {
       own.watch.callEnds(operation.reads(), own.isAbandoned);
     }
-    if (own.isAbandoned) { // so that no event of the call leaves
+    if (own.isAbandoned && (own.watch == null || own.watch.isStopped())) { // so that no event of the call leaves
       references = null;
       own.references.end(whyEnded());
     }
@@ -687,8 +614,8 @@ public final class StandingInstance extends DescribedInstance {
     if (state != null && !state.leftOut().isEmpty()) {
       details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
     }
-    if (deployed != null && !deployed.warnings.isEmpty()) {
-      details.accept("warnings", Value.from(List.copyOf(deployed.warnings)));
+    if (deployed != null) {
+      deployed.notes.describe(details);
     }
   }
 }
