@@ -1054,6 +1054,12 @@ public final class Host implements Shareable {
         : windDown.finish().compose(down -> directory.awaitStoppingLeaders(windDown.limitMs()));
   }
 
+  /** Prepares a {@link #stop}, and fixes its {@linkplain #stopTime time}. */
+  @ApiStatus.Internal
+  public void limitHandOver(Duration fromNow) {
+    stopTime.begin(fromNow.toMillis(), true);
+  }
+
   /** How long a {@link #stop} may take. Objects that have not moved to other hosts by then are reported as lost. */
   @ApiStatus.Internal
   public StopTime stopTime() {

@@ -13,6 +13,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -251,7 +252,7 @@ class HandOverScriptsTest {
       scene.create(0, "value", "a large value");
       scene.call(client, "a large value", "set", "x".repeat(2_000_000));
       fillBesideSmallQueues(scene, client, 8);
-      scene.host(0).host().stopTime().begin(6_000, true);
+      scene.host(0).host().limitHandOver(Duration.ofSeconds(6));
       Future<Void> stop = scene.stop(scene.host(0));
 
       scene.world.run(1_000);
