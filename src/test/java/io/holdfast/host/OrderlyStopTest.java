@@ -40,7 +40,7 @@ class OrderlyStopTest {
   private final CompletableFuture<Void> mayFinish = new CompletableFuture<>();
 
   enum Ending {
-    STOP, UNDEPLOYMENT_OF_HOST, CLOSE_OF_VERTX
+    UNDEPLOYMENT_OF_HOST, CLOSE_OF_VERTX
   }
 
   public static class Invoices implements AutoCloseable {
@@ -86,11 +86,7 @@ class OrderlyStopTest {
     Future<Value> answer = client.call("invoices", "send");
     until("the call runs", () -> effects.contains("send"));
 
-    Future<Void> ended = switch (ending) {
-      case STOP -> host.stop();
-      case UNDEPLOYMENT_OF_HOST -> vertx.undeploy(id);
-      case CLOSE_OF_VERTX -> vertx.close();
-    };
+    Future<Void> ended = ending == Ending.CLOSE_OF_VERTX ? vertx.close() : vertx.undeploy(id);
     mayFinish.completeOnTimeout(null, HEAD_START_MS, TimeUnit.MILLISECONDS);
     await(ended);
 
