@@ -15,6 +15,7 @@ import java.util.function.Function;
  */
 record ExceptionCopy(Throwable made, List<String> missing) {
   private static final String MESSAGE = "its message";
+  private static final String PRINTED = "what it needs to be logged";
 
   /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
   static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
@@ -53,14 +54,35 @@ record ExceptionCopy(Throwable made, List<String> missing) {
     }
     List<String> missing = new ArrayList<>();
     try {
-      missing.addAll(ExceptionFields.of(made.getClass()).fill(made, fieldsOf(failure)));
+      ExceptionFields fields = ExceptionFields.of(made.getClass());
+      missing.addAll(fields.fill(made, fieldsOf(failure)));
+      if (!canBeLogged(made)) {
+        fields.emptyWithheld(made);
+      }
     } catch (LinkageError needsMissingClass) {
       missing.add("its fields");
+    }
+    if (!canBeLogged(made)) {
+      missing.add(PRINTED);
     }
     if (!messageOf(made, failure).equals(failure.getMessage())) {
       missing.add(MESSAGE);
     }
     return new ExceptionCopy(made, missing);
+  }
+
+  /** Calls what loggers and wrapping exceptions call. A class may override these, and use a field that is not sent. */
+  private static boolean canBeLogged(Throwable made) {
+    try {
+      made.toString();
+      made.getLocalizedMessage();
+      made.getCause();
+      made.getStackTrace();
+      made.hashCode();
+      return true;
+    } catch (RuntimeException needsMissingField) {
+      return false;
+    }
   }
 
   private static DictValue fieldsOf(Failed failure) {

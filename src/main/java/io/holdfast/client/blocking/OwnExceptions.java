@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,7 +62,7 @@ final class OwnExceptions {
         loss = loss == null ? "this program lacks its class" : loss;
         continue;
       } else if (type.isInstance(failure) || HoldfastException.class.isAssignableFrom(type)
-          || allowed.stream().noneMatch(each -> each.isAssignableFrom(type))) {
+          || allowed.stream().noneMatch(each -> each.isAssignableFrom(type)) || looksCancelled(type, allowed)) {
         continue;
       }
       ExceptionCopy constructed = named == null ? null : ExceptionCopy.constructed(type, failure, throwsAll);
@@ -84,6 +85,12 @@ final class OwnExceptions {
       warn(failure, Failed.class, loss);
     }
     return failure;
+  }
+
+  /** Futures and coroutines would take it for the end of the caller's own work, so the caller must ask for it. */
+  private boolean looksCancelled(Class<?> type, List<Class<?>> allowed) {
+    return !throwsAll && CancellationException.class.isAssignableFrom(type)
+        && allowed.stream().noneMatch(CancellationException.class::isAssignableFrom);
   }
 
   /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
@@ -131,8 +138,9 @@ final class OwnExceptions {
     if (loss != null && CLASS_NAME.matcher(failure.type()).matches() && warnings.size() < MOST
         && warnings.add(failure.type())) {
       log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
-          + "the class on both sides, a host of version 0.8 or later, and fields that are transient or hold at most "
-          + "4 KB of plain data that no annotation masks", failure.type(), loss, thrown.getName());
+          + "the class on both sides, a host of version 0.8 or later, fields that are transient or hold at most "
+          + "4 KB of plain data that no annotation masks, and a toString() that works without the transient ones",
+          failure.type(), loss, thrown.getName());
     }
   }
 }

@@ -23,6 +23,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -30,6 +31,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +72,7 @@ public final class ExceptionFields {
   private final Map<String, Field> fields = new LinkedHashMap<>();
   private final Map<String, Method> getters = new LinkedHashMap<>();
   private final List<String> unreachable = new ArrayList<>();
+  private final List<Field> withheld = new ArrayList<>();
   private volatile Constructor<?> bare; // made on first use, because that generates a class
 
   private ExceptionFields(Class<?> type) {
@@ -84,9 +87,12 @@ public final class ExceptionFields {
         .forEach(name -> getters.put(Names.snakeCase(name), gettersOf(base, name).findFirst().orElseThrow()));
     for (Field each : declared) {
       String name = Names.snakeCase(each.getName());
-      if (!Modifier.isStatic(each.getModifiers()) && !each.isSynthetic() && !isWithheld(each)
-          && (mayBeMasked(each) || !each.trySetAccessible() || getters.containsKey(name)
-              || fields.putIfAbsent(name, each) != null)) {
+      if (Modifier.isStatic(each.getModifiers()) || each.isSynthetic()) {
+        continue;
+      } else if (isWithheld(each)) {
+        withheld.add(each);
+      } else if (mayBeMasked(each) || !each.trySetAccessible() || getters.containsKey(name)
+          || fields.putIfAbsent(name, each) != null) {
         unreachable.add(name);
       }
     }
@@ -188,6 +194,25 @@ public final class ExceptionFields {
       }
     });
     return missing;
+  }
+
+  /** Replaces null in the fields that are never sent, as far as their types have an empty value. */
+  public void emptyWithheld(Throwable copy) {
+    for (Field field : withheld) {
+      try {
+        if (field.trySetAccessible() && field.get(copy) == null) {
+          field.set(copy, emptyOf(field.getType()));
+        }
+      } catch (IllegalAccessException closed) {
+        // The caller finds that the copy still lacks something.
+      }
+    }
+  }
+
+  private static Object emptyOf(Class<?> type) {
+    return type.isArray() ? Array.newInstance(type.getComponentType(), 0)
+        : Stream.of("", Optional.empty(), new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashMap<>())
+            .filter(type::isInstance).findFirst().orElse(null);
   }
 
   private boolean trySet(Throwable copy, Field field, Value value) {

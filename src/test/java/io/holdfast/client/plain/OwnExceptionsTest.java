@@ -37,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.PatternSyntaxException;
@@ -283,6 +284,19 @@ class OwnExceptionsTest extends WithHost {
       assertThatThrownBy(objects.blocking().existing(Gateway.class, name)::open).hasSameClassAs(original)
           .hasMessage(original.getClass().getName());
     }
+  }
+
+  public interface Errand {
+    void open() throws CancellationException;
+  }
+
+  @Test
+  void aCancellationArrivesAsSuchOnlyWhereItIsDeclaredOrTheProxyIsRemote() {
+    String name = share(FailingGateway.with(new CancellationException("no")));
+    assertThatThrownBy(objects.blocking().existing(Gateway.class, name)::open)
+        .isExactlyInstanceOf(IllegalStateException.class).hasMessage("no");
+    assertThatThrownBy(objects.blocking().existing(Errand.class, name)::open).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(objects.blocking().remote(Gateway.class, name)::open).isInstanceOf(CancellationException.class);
   }
 
   @Test
