@@ -68,7 +68,7 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
 
   private OperationModel ofCaller(MethodForm form) {
     Method method = form.method();
-    String named = Signatures.parametersOf(method) + (shapeOf(method).takesProxy() ? Signatures.FLUENT : "");
+    String named = Signatures.parametersOf(method) + shapeOf(method).wish();
     return new OperationModel(typeName, form, type,
         isCommon(method) ? commonOverload(form)
             : named.isEmpty() && !CommonNames.RESERVED.contains(form.name()) ? null : named);
@@ -84,7 +84,7 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
   }
 
   private ResultShape shapeOf(Method method) {
-    return ResultShape.of(type.getRawClass(), MethodForm.resolve(type, method, method.getGenericReturnType()));
+    return ResultShape.ofCaller(type.getRawClass(), MethodForm.resolve(type, method, method.getGenericReturnType()));
   }
 
   private static MethodForm formOf(Method method, Supplier<MethodForm> read) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.ResultLimit;
+import io.holdfast.model.binding.Rings;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.reference.ReferenceHandler;
@@ -75,7 +76,7 @@ public final class JavaValues {
       return reference;
     }
     Class<?> type = object instanceof Enum<?> constant ? constant.getDeclaringClass() : object.getClass();
-    return BY_CLASS.get(type).toValue(object);
+    return Rings.toValue(BY_CLASS.get(type), object);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.holdfast.model.binding.LazyHandle;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.ResultLimit;
+import io.holdfast.model.binding.Rings;
 import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.call.CallVersions;
 import io.holdfast.model.plain.PlainMethod;
@@ -227,6 +228,11 @@ public final class OperationModel {
   /** Whether the caller's interface expects its proxy in place of a reference. */
   public boolean isFluent() {
     return overload != null && overload.endsWith(Signatures.FLUENT);
+  }
+
+  /** Whether the caller's interface expects a copy of a result that is a publisher, too. */
+  public boolean wantsCopy() {
+    return overload != null && overload.endsWith(Signatures.COPY);
   }
 
   /** What the method returns, or its Future. */
@@ -520,10 +526,10 @@ public final class OperationModel {
   public Value argument(int index, Object object, Strictness sender) {
     Conversion conversion = parameters.models().get(index).conversion();
     if (!triesArguments) {
-      return conversion.toValue(object);
+      return Rings.toValue(conversion, object);
     }
     Strictness stricter = strictness.isStrict() ? strictness : sender;
-    Value value = RecordForm.checked(stricter, () -> conversion.toValue(object));
+    Value value = RecordForm.checked(stricter, () -> Rings.toValue(conversion, object));
     report("An argument", RoundTrip.lossOnArrival(object, value, conversion), stricter);
     return value;
   }

@@ -3,6 +3,7 @@ package io.holdfast.client.blocking;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.StoredRecords;
 import io.holdfast.model.binding.UnknownFields;
 import io.holdfast.model.reference.ReferenceHandler;
@@ -106,10 +107,24 @@ final class EntryValues<K, V> {
     }
   }
 
-  /** Equal in Java, or, for classes without {@code equals}, as values. */
+  /**
+   * Equal in Java, or, for classes without {@code equals}, as values. The stored value may have the form of another
+   * release, or of another version of the class. What {@code get} returns for it must match, or a retry never ends.
+   */
   boolean matches(Value stored, Object expected) {
-    return stored != null && expected != null && (expected.equals(value(stored))
-        || valueType.isInstance(expected) && ofValue(expected).equals(stored));
+    if (stored == null || expected == null) {
+      return false;
+    }
+    V present = value(stored);
+    if (expected.equals(present)) {
+      return true;
+    } else if (!valueType.isInstance(expected)) {
+      return false;
+    }
+    Value wanted = ofValue(expected);
+    return wanted.equals(stored) || wanted.equals(RecordForm.current().attempt(() -> ofValue(present)))
+        || StoredRecords.isFormOf(stored,
+            () -> FINDING.apply(() -> set.arguments(new Object[] {null, expected})).value(1));
   }
 
   /** Such a value equals nothing, not even itself. */

@@ -77,7 +77,8 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
         || method.getReturnType() == CompletableFuture.class) {
       CompletableFuture<?> stage = stageOf(operations.call(proxy, operation, arguments, null), method);
       return method.getReturnType() == Future.class ? onCallersContext(stage) : stage;
-    } else if (LazyResult.of(method.getReturnType()) != null && !method.getReturnType().isInstance(proxy)) {
+    } else if (LazyResult.of(method.getReturnType()) != null && !method.getReturnType().isInstance(proxy)
+        && !operation.wantsCopy()) {
       return LazyAnswer.of(method.getReturnType())
           .calling(() -> onCallersContext(stageOf(operations.call(proxy, operation, arguments, null), method)));
     }

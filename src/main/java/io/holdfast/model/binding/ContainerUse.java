@@ -14,7 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
  * The container whose values this thread converts. Once this process has read a part from it that the annotations would
  * lose, it writes such parts there again.
  *
- * @param container the name of an object, or the class that stands for the facts of a declared type
+ * @param container the name of an object, or the class that stands for the facts of a declared type; null inside an
+ *     annotated record, which has chosen the form of its parts
  */
 @ApiStatus.Internal
 public record ContainerUse(Object container, boolean compares, boolean keepsAll) {
@@ -30,6 +31,8 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
       });
   /** A batch has only one attempt, so it must expect a record in the form in which that was read. */
   private static final WeakIdentitySet READ_AS_PLAIN = new WeakIdentitySet();
+  /** The same for the data objects that were read in the form that this process does not write. */
+  private static final WeakIdentitySet READ_IN_OTHER_FORM = new WeakIdentitySet();
 
   public static <A, B> Function<A, B> converting(Object container, Function<A, B> conversion) {
     return from -> new ContainerUse(container, false, false).apply(() -> conversion.apply(from));
@@ -53,10 +56,34 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     }
   }
 
+  private <T> T insideRecord(Supplier<T> conversion) {
+    return with(new ContainerUse(null, compares, false), conversion);
+  }
+
+  // ---------------------------------------------------------------- for data objects
+
+  static void readInOtherForm(Object dataObject) {
+    if (CURRENT.get() != null && !RecordForm.isTrial()) {
+      READ_IN_OTHER_FORM.add(dataObject);
+    }
+  }
+
+  /** Call it for each data object that is written. Once one has been stored again, it has the usual form. */
+  static boolean expectsOtherForm(Object dataObject) {
+    ContainerUse use = CURRENT.get();
+    if (use == null || RecordForm.isTrial()) {
+      return false;
+    } else if (!use.compares()) {
+      READ_IN_OTHER_FORM.remove(dataObject);
+    }
+    return use.compares() && READ_IN_OTHER_FORM.contains(dataObject);
+  }
+
   // ---------------------------------------------------------------- for the outermost annotated record of a value
 
   static boolean isConverting() {
-    return CURRENT.get() != null && RecordForm.current() == RecordForm.ANNOTATED;
+    ContainerUse use = CURRENT.get();
+    return use != null && use.container() != null && RecordForm.current() == RecordForm.ANNOTATED;
   }
 
   static boolean keepsHiddenParts() {
@@ -70,7 +97,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
 
   static Object read(Conversion type, Value stored, boolean mayBePlain) {
     ContainerUse use = CURRENT.get();
-    return with(null, () -> {
+    return use.insideRecord(() -> {
       Object record = type.toJava(stored);
       if (record != null && (stored instanceof TupleValue || mayBePlain)) {
         Value annotated = RecordForm.ANNOTATED.attempt(() -> type.toValue(record));
@@ -88,7 +115,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
 
   static Value write(Conversion type, Object record, Consumer<Object> warnOfHiddenPart) {
     ContainerUse use = CURRENT.get();
-    return with(null, () -> {
+    return use.insideRecord(() -> {
       if (use.compares() && READ_AS_PLAIN.contains(record)) {
         return RecordForm.PLAIN.apply(() -> type.toValue(record));
       } else if (use.keepsHidden()) {

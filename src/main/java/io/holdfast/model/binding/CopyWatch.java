@@ -45,7 +45,7 @@ final class CopyWatch {
       if (isContainer()) {
         unsent = besideItems(type);
         warnOfIgnoredAnnotation();
-      } else if (pending != null) {
+      } else if (pending != null && !PublishingBeans.isAlwaysCopied(type)) {
         warn("does", pending);
       } else if (BeanReading.mayBeData(declared)) {
         inspect(declared);
@@ -107,7 +107,7 @@ final class CopyWatch {
 
   private void inspect(Class<?> declared) {
     JavaType read = BeanConversion.MAPPER.constructType(declared);
-    boolean isDataObject = DataObjectConversion.isOne(declared);
+    boolean isDataObject = DataObjectConversion.isOne(declared) && !new DataObjectConversion(read).isSentAsBean();
     if (type != declared && !BeanReading.choosesItsClass(read)) {
       List<OneField> added = ClassFields.of(type).stream()
           .filter(field -> !field.isMarked() && !field.field().getDeclaringClass().isAssignableFrom(declared)).toList();

@@ -108,6 +108,11 @@ final class DataObjectConversion implements Conversion {
     return asBean().writer != null;
   }
 
+  /** Returns true if the setting of this process leaves the JSON out. */
+  boolean isSentAsBean() {
+    return RecordForm.prefersGetters() && asBean().reader != null;
+  }
+
   boolean needsJson() {
     return !asBean().isWhole;
   }
@@ -125,9 +130,8 @@ final class DataObjectConversion implements Conversion {
     AsBean bean = asBean();
     CopyWatch.written(object, type.getRawClass());
     Value properties = bean.writer == null ? DictValue.of() : bean.writer.toValue(object);
-    // StoredRecords asks for the plain form to find a value that has only the getters' entries.
-    boolean isPlain = bean.reader != null && RecordForm.current() == RecordForm.PLAIN;
-    if (bean.isWhole || isPlain || !(properties instanceof DictValue shown)) {
+    if (bean.isWhole || !(properties instanceof DictValue shown)
+        || bean.reader != null && RecordForm.current().hasOnlyGetters() != ContainerUse.expectsOtherForm(object)) {
       return properties;
     }
     DictValue json;
@@ -171,6 +175,15 @@ final class DataObjectConversion implements Conversion {
 
   @Override
   public Object toJava(Value value) {
+    Object read = read(value);
+    if (needsJson() && asBean().reader != null && read != null && value instanceof DictValue dict
+        && isOfGetters(dict) != RecordForm.current().hasOnlyGetters()) {
+      ContainerUse.readInOtherForm(read);
+    }
+    return read;
+  }
+
+  private Object read(Value value) {
     AsBean bean = asBean();
     if (bean.reader != null && (bean.isWhole || !(value instanceof DictValue given) || isOfGetters(given))) {
       try {

@@ -52,6 +52,7 @@ public final class HiddenProperties {
   private final Class<?> filter; // its objects equal the values that a map leaves out; null for none
   private final BeanProperty property;
   private final Map<Class<?>, Function<Object, Value>> writers = new ConcurrentHashMap<>();
+  private volatile boolean hasWarned;
 
   private HiddenProperties(AnnotatedMember member, JavaType type) {
     ignored = JsonIgnoreProperties.Value.from(member.getAnnotation(JsonIgnoreProperties.class))
@@ -124,7 +125,7 @@ public final class HiddenProperties {
         ContainerUse.foundHiddenPart();
       }
       return read;
-    }, object -> isStoring() || ContainerUse.keepsHiddenParts() || RecordForm.current() == RecordForm.PLAIN
+    }, object -> isStoring() || ContainerUse.keepsHiddenParts() || RecordForm.current().hasHiddenProperties()
         ? preferablyWhole(object, whole, shown) : shown.toValue(object));
   }
 
@@ -198,6 +199,7 @@ public final class HiddenProperties {
         && parts.record(type) instanceof RecordShape record) {
       int[] kept = IntStream.range(0, record.names().size()).filter(i -> !hides(record.names().get(i))).toArray();
       return object -> {
+        warnIf(kept.length < record.names().size());
         ResultLimit limit = ResultLimit.current();
         Map<Value, Value> entries = new LinkedHashMap<>(limit.tableFor(kept.length));
         List<String> names = record.names();
@@ -208,10 +210,37 @@ public final class HiddenProperties {
     } else if (!type.isEnumImplType() && parts.orNull(() -> parts.of(type)) != null && parts.isBean(type)) {
       JavaType written = shownAs == null || LazyEntities.isProxy(raw) || BeanReading.choosesItsClass(type) ? type
           : shownAs;
-      Function<Object, Value> writer = object -> BeanConversion.writeAt(property, written, object);
+      boolean hidesSome = hidesSomeOf(type, written);
+      Function<Object, Value> writer = object -> {
+        warnIf(hidesSome);
+        return BeanConversion.writeAt(property, written, object);
+      };
       return ObjectIds.occurIn(raw) ? object -> ObjectIds.write(object, any -> writer.apply(object)) : writer;
     }
     return object -> without(JavaValues.toValue(object), false);
+  }
+
+  /** An annotation often names properties that only some objects have, such as those of Hibernate's proxies. */
+  private boolean hidesSomeOf(JavaType type, JavaType written) {
+    List<String> all = namesOf(type);
+    return all.stream().anyMatch(name -> IgnorePropertiesUtil.shouldIgnore(name, ignored, included))
+        || !namesOf(written).containsAll(all);
+  }
+
+  private static List<String> namesOf(JavaType bean) {
+    return WrittenProperty.allOf(BeanConversion.MAPPER.getSerializationConfig().introspect(bean)).stream()
+        .map(WrittenProperty::name).toList();
+  }
+
+  /** The receiver of a result keeps nothing that the sender could miss, and a state has a check of its own. */
+  private void warnIf(boolean hasLeftOut) {
+    if (hasLeftOut && !hasWarned && !RecordForm.isTrial() && !isStoring() && !ResultLimit.isConverting()) {
+      hasWarned = true;
+      AnnotatedMember member = property.getMember();
+      OneWarning.log(HiddenProperties.class, "An annotation on " + member.getDeclaringClass().getName() + "."
+          + member.getName() + " hides a part of its value, so that part is neither sent nor stored. Version 0.7 sent "
+          + "it. If you need it, remove the annotation.");
+    }
   }
 
   private Map<?, ?> shownEntries(Map<?, ?> map) {
@@ -224,6 +253,7 @@ public final class HiddenProperties {
         shown.put(key, item);
       }
     });
+    warnIf(shown.size() < map.size());
     return shown;
   }
 
@@ -232,7 +262,7 @@ public final class HiddenProperties {
       return value;
     }
     Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
-    entries.keySet().removeIf(name -> hides(name) && !(isTagged && name.equals(SealedConversion.TYPE)));
+    warnIf(entries.keySet().removeIf(name -> hides(name) && !(isTagged && name.equals(SealedConversion.TYPE))));
     entries.computeIfPresent(DataObjectConversion.WHOLE, (name, json) -> without(json, false));
     return new DictValue(entries);
   }

@@ -22,13 +22,19 @@ public enum RecordForm {
   /** As the annotations say. Where they cannot be followed, the record is refused, as in version 0.4. */
   ANNOTATED_ONLY,
   /** Only for states: as the annotations say, with the hidden components. A record that still loses data is plain. */
-  WITH_HIDDEN;
+  WITH_HIDDEN,
+  /** Only to find a stored value: annotated, with a data object's getters, and what a property hides in its bean. */
+  OF_0_7,
+  /** Only to find a stored value: annotated, with the JSON of a data object, whatever the setting says. */
+  OF_0_8;
 
   private static final String SETTING = System.getProperty("holdfast.valueForms",
       System.getenv().getOrDefault("HOLDFAST_VALUE_FORMS", ""));
   private static final String RESULTS_OF_0_5 = "0.5-results";
-  private static final String FORMS = Stream.of(SETTING.split(",", -1)).filter(each -> !each.equals(RESULTS_OF_0_5))
-      .collect(Collectors.joining(","));
+  private static final String BEANS_OF_0_7 = "0.7-beans";
+  private static final String FORMS = Stream.of(SETTING.split(",", -1))
+      .filter(each -> !each.equals(RESULTS_OF_0_5) && !each.equals(BEANS_OF_0_7)).collect(Collectors.joining(","));
+  private static final boolean PREFERS_GETTERS = List.of(SETTING.split(",")).contains(BEANS_OF_0_7);
   private static final ThreadLocal<RecordForm> CURRENT = new ThreadLocal<>();
 
   /**
@@ -45,8 +51,8 @@ public enum RecordForm {
       case "0.3", "0.3-exact" -> PLAIN;
       case "0.4", "0.4-exact", "" -> ANNOTATED;
       default -> throw new IllegalArgumentException("HOLDFAST_VALUE_FORMS, or the system property holdfast.valueForms, "
-          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, to " + RESULTS_OF_0_5
-          + ", or to both with a comma; or remove it");
+          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, to " + RESULTS_OF_0_5 + ", to "
+          + BEANS_OF_0_7 + ", or to several of these with commas; or remove it");
     };
   }
 
@@ -64,6 +70,31 @@ public enum RecordForm {
    */
   public static boolean showsUndeclared() {
     return List.of(SETTING.split(",")).contains(RESULTS_OF_0_5);
+  }
+
+  /** Whether a data object or a publisher with getters is an ordinary bean, as before version 0.8. */
+  static boolean prefersGetters() {
+    return PREFERS_GETTERS;
+  }
+
+  /** Whether a data object has only the entries of its getters in this form. */
+  boolean hasOnlyGetters() {
+    return this == PLAIN || this == OF_0_7 || PREFERS_GETTERS && this != OF_0_8;
+  }
+
+  /** Whether a bean has the properties that the property around it hides. */
+  boolean hasHiddenProperties() {
+    return this == PLAIN || this == OF_0_7;
+  }
+
+  /** The forms in which a release may have stored a value in a container. */
+  static List<RecordForm> ofContainers() {
+    return PREFERS_GETTERS ? List.of(ANNOTATED, PLAIN, OF_0_7, OF_0_8) : List.of(ANNOTATED, PLAIN, OF_0_7);
+  }
+
+  /** Returns true if this thread converts an object only to see what it looks like in some form. */
+  static boolean isTrial() {
+    return CURRENT.get() != null && CURRENT.get() != ANNOTATED_ONLY;
   }
 
   static boolean isSetExplicitly() {

@@ -143,6 +143,11 @@ public final class ResultLimit {
     return CURRENT.get();
   }
 
+  /** Returns true if this thread converts the result of a user's method. */
+  static boolean isConverting() {
+    return CURRENT.get() != NONE;
+  }
+
   /** Counts a value that a user's code has made, with all its parts. */
   public static Value countWhole(Value value) {
     if (ValueParts.hasParts(value)) {

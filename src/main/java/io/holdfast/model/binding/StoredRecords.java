@@ -7,14 +7,16 @@ import io.holdfast.model.ParameterModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Converts the calls of one container, such as a dict, that may hold annotated records in two {@link RecordForm}s. The
- * host compares values without knowing their classes, so the client looks for both forms. Thread-safe.
+ * Converts the calls of one container, such as a dict, whose values may be in several {@link RecordForm}s. The host
+ * compares values without knowing their classes, so the client looks for each form. Thread-safe.
  */
 @ApiStatus.Internal
 public final class StoredRecords {
@@ -53,41 +55,48 @@ public final class StoredRecords {
     }
     int at = comparedParameter(operation);
     return at < 0 ? new ContainerUse(container, false, false).apply(() -> operation.arguments(objects))
-        : expecting(operation, objects, expected(() -> conversion(operation, at).toValue(objects[at])), false);
+        : expecting(operation, objects, expected(() -> Rings.toValue(conversion(operation, at), objects[at])), false);
   }
 
   private Arguments expecting(OperationModel operation, Object[] objects, Value expected, boolean keepsAll) {
     int at = comparedParameter(operation);
     return new ContainerUse(container, false, keepsAll).apply(() -> Arguments.positional(IntStream
         .range(0, objects.length).mapToObj(i -> i == at ? expected
-            : conversion(operation, i).toValue(objects[i])).toList()));
+            : Rings.toValue(conversion(operation, i), objects[i])).toList()));
   }
 
   /**
-   * Makes a call. If it compares a record and may have missed its other form, a second call looks for that.
+   * Makes a call. If it compares a value and may have missed another form of it, a further call looks for that.
    *
    * @param first what {@link #arguments} returned
    * @param send makes one call, and converts its result
    */
   public Future<Object> call(OperationModel operation, Object[] objects, Arguments first,
       Function<Arguments, Future<Object>> send) {
-    Arguments second = this == NONE ? null : inOtherForm(operation, objects, first);
-    if (second == null) {
+    if (this == NONE) {
       return send.apply(first);
     }
+    List<Arguments> others = inOtherForms(operation, objects, first);
     Future<Object> answer = send.apply(first);
-    return switch (operation.name()) { // the two reads leave at once, so that no later call comes between them
+    for (Arguments other : others) {
+      answer = either(operation, answer, () -> send.apply(other));
+    }
+    return answer;
+  }
+
+  private static Future<Object> either(OperationModel operation, Future<Object> answer, Supplier<Future<Object>> next) {
+    return switch (operation.name()) { // the reads leave at once, so that no later call comes between them
       case "count" -> {
-        Future<Object> other = send.apply(second);
+        Future<Object> other = next.get();
         yield answer.compose(some -> other.map(more -> (Integer) some + (Integer) more));
       }
       case "index" -> {
-        Future<Object> other = send.apply(second);
+        Future<Object> other = next.get();
         yield answer.compose(one -> other.<Object>map(two -> Math.min((Integer) one, (Integer) two))
             .recover(why -> isMissing(why) ? answer : other), why -> isMissing(why) ? other : answer);
       }
-      default -> answer.compose(found -> Boolean.FALSE.equals(found) ? send.apply(second) : answer,
-          why -> isMissing(why) ? send.apply(second) : answer);
+      default -> answer.compose(found -> Boolean.FALSE.equals(found) ? next.get() : answer,
+          why -> isMissing(why) ? next.get() : answer);
     };
   }
 
@@ -95,19 +104,30 @@ public final class StoredRecords {
     return failure instanceof Failed failed && failed.type().equals("ValueError");
   }
 
-  /** Returns null unless another value is read as the same record. */
-  private Arguments inOtherForm(OperationModel operation, Object[] objects, Arguments first) {
+  /** The arguments with each other value that is read as the same object. */
+  private List<Arguments> inOtherForms(OperationModel operation, Object[] objects, Arguments first) {
     int at = comparedParameter(operation);
     if (at < 0) {
-      return null;
+      return List.of();
     }
     Conversion conversion = conversion(operation, at);
-    Value plain = RecordForm.PLAIN.attempt(() -> conversion.toValue(objects[at]));
-    Value annotated = RecordForm.ANNOTATED.attempt(() -> conversion.toValue(objects[at]));
-    Value other = first.value(at).equals(plain) ? annotated : plain;
+    Supplier<Value> expected = () -> conversion.toValue(objects[at]);
+    Value plain = RecordForm.PLAIN.attempt(expected);
     RecordForm form = RecordForm.current();
-    return first.value(at).equals(other) || !form.restores(conversion, other, plain) ? null
-        : expecting(operation, objects, other, !form.restores(conversion, annotated, plain));
+    List<Value> others = new ArrayList<>();
+    for (RecordForm each : RecordForm.ofContainers()) {
+      Value other = each == RecordForm.PLAIN ? plain : each.attempt(expected);
+      if (!first.value(at).equals(other) && !others.contains(other) && form.restores(conversion, other, plain)) {
+        others.add(other);
+      }
+    }
+    boolean keepsAll = !others.isEmpty() && !form.restores(conversion, RecordForm.ANNOTATED.attempt(expected), plain);
+    return others.stream().map(other -> expecting(operation, objects, other, keepsAll)).toList();
+  }
+
+  /** Returns true if a release would have stored the object as this value. */
+  public static boolean isFormOf(Value stored, Supplier<Value> conversion) {
+    return RecordForm.ofContainers().stream().anyMatch(form -> stored.equals(form.attempt(conversion)));
   }
 
   /** Keys and the members of sets are tuples, which have only one form. */

@@ -44,6 +44,14 @@ public final class LazyAnswer {
     return OF_CLASS.get(type);
   }
 
+  static boolean canMake(Class<?> type) {
+    try {
+      return of(type) != null;
+    } catch (IllegalArgumentException noFactory) {
+      return false;
+    }
+  }
+
   /** Returns a result that makes the call when a subscriber first requests a value. */
   public Object calling(Supplier<Future<?>> call) {
     Object made = ReactiveCalls.implement(publisher, (subscribe, subscriber) -> new AnswerSubscription(

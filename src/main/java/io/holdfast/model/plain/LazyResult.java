@@ -2,6 +2,7 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.binding.PublishingBeans;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
@@ -33,9 +34,10 @@ public record LazyResult(Class<?> source, Method subscribe, boolean hasMany) {
   private static final ClassValue<Optional<LazyResult>> OF_CLASS = new ClassValue<>() {
     @Override
     protected Optional<LazyResult> computeValue(Class<?> type) {
-      return supertype(type, SOURCE).map(source -> new LazyResult(source, ReactiveCalls.method(source,
-          source.getName().equals(UNI) ? "subscribeAsCompletionStage" : "subscribe"),
-          supertype(type, SINGLE).isEmpty()));
+      return supertype(type, SOURCE).filter(source -> !PublishingBeans.isAlwaysCopied(type))
+          .map(source -> new LazyResult(source, ReactiveCalls.method(source,
+              source.getName().equals(UNI) ? "subscribeAsCompletionStage" : "subscribe"),
+              supertype(type, SINGLE).isEmpty()));
     }
   };
 

@@ -1,6 +1,10 @@
 package io.holdfast.model.plain;
 
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.PublishingBeans;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.call.Cancellation;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -16,10 +20,12 @@ public final class PendingResult {
   private final Object target;
   private final String operation;
   private final Function<Object, Value> item;
+  private final boolean wantsCopy;
   private final ContextInternal home; // null unless the method has run on the thread of its context
   private final Promise<Void> cancelled = Promise.promise();
 
-  private PendingResult(Object target, String operation, Function<Object, Value> item) {
+  private PendingResult(Object target, String operation, Function<Object, Value> item, boolean wantsCopy) {
+    this.wantsCopy = wantsCopy;
     this.target = target;
     this.operation = operation;
     this.item = item;
@@ -34,6 +40,11 @@ public final class PendingResult {
         || LazyResult.of(result.getClass()) != null);
   }
 
+  /** A declared publisher counts even where the setting makes data of the object's own class. */
+  private static boolean isOne(Object result, Object target, ResultShape shape) {
+    return isOne(result, target) || result != null && result != target && shape != null && shape.lazy() != null;
+  }
+
   /**
    * Returns a Future of the data if the result is pending, and any other result as it is. Call it on the thread of the
    * method, which also subscribes if it can.
@@ -43,14 +54,26 @@ public final class PendingResult {
    */
   public static Object started(Object result, Object target, ResultShape shape, String operation,
       Function<Object, Value> item) {
-    return !isOne(result, null) ? result
-        : new PendingResult(target, operation, item).open(result, shape, Math.max(1, shape.depth()));
+    return started(result, target, shape, operation, item, null);
+  }
+
+  /** The same for a caller that has named this overload, or null. */
+  static Object started(Object result, Object target, ResultShape shape, String operation,
+      Function<Object, Value> item, String overload) {
+    boolean wantsCopy = overload != null && overload.endsWith(Signatures.COPY);
+    return !isOne(result, null, shape) ? result
+        : new PendingResult(target, operation, item, wantsCopy).open(result, shape, Math.max(1, shape.depth()));
   }
 
   /** A declared publisher answers with a list, even if the object is a Mono. The shape is null where it has ended. */
   private Future<?> open(Object pending, ResultShape shape, int depth) {
     LazyResult lazy = shape != null && shape.lazy() != null ? shape.lazy()
         : pending instanceof Future || pending instanceof CompletionStage ? null : LazyResult.of(pending.getClass());
+    if (lazy != null && wantsCopy && PublishingBeans.isOne(pending.getClass())) {
+      return copyOf(pending);
+    } else if (lazy != null) {
+      PublishingBeans.warnOfSubscription(shape != null && shape.lazy() != null ? shape.future() : pending.getClass());
+    }
     Future<?> later = lazy != null
         ? lazy.start(pending, operation, item, cancel -> cancelled.future().onSuccess(now -> cancel.run()))
         : pending instanceof CompletionStage<?> stage ? Future.fromCompletionStage(stage) : (Future<?>) pending;
@@ -58,10 +81,21 @@ public final class PendingResult {
     if (depth == 1) {
       return later;
     } else if (later.succeeded()) {
-      return isOne(later.result(), target) ? open(later.result(), inner, depth - 1) : later;
+      return isOne(later.result(), target, inner) ? open(later.result(), inner, depth - 1) : later;
     }
-    return later.compose(content -> isOne(content, target) ? openLater(content, inner, depth - 1)
+    return later.compose(content -> isOne(content, target, inner) ? openLater(content, inner, depth - 1)
         : Future.succeededFuture(content));
+  }
+
+  private Future<Value> copyOf(Object bean) {
+    try {
+      return Future.succeededFuture(ResultLimit.convert(bean, JavaValues::toValue));
+    } catch (ResultLimit.Oversized e) {
+      return Future.failedFuture(e.afterRunOf(operation));
+    } catch (IllegalArgumentException noValue) {
+      return Future.failedFuture(new Failed("TypeError", operation + " has run, but its result cannot be sent: "
+          + noValue.getMessage()));
+    }
   }
 
   /** Any thread may complete a future, but the work inside it may use the fields of the object. */

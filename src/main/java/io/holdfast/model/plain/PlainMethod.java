@@ -59,7 +59,7 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
       return null;
     }
     Future<?> later = depth == 1 && result instanceof Future<?> future ? future
-        : (Future<?>) PendingResult.started(result, target, shape, form.name(), itemWriter(scope));
+        : (Future<?>) PendingResult.started(result, target, shape, form.name(), itemWriter(scope), overload);
     // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
     boolean isLazy = shape.hasLazy() || !(result instanceof Future || result instanceof CompletionStage);
     return !isLazy && shape.item() == null && !shape.takesProxy() ? later

@@ -6,6 +6,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.binding.PublishingBeans;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -70,6 +71,13 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
         item == null && raw.isAssignableFrom(owner), lazy, null);
   }
 
+  /** The same for a caller, which means the data if it declares a publisher with getters that no proxy can make. */
+  public static ResultShape ofCaller(Class<?> owner, JavaType returned) {
+    ResultShape shape = of(owner, returned);
+    return shape.lazy != null && PublishingBeans.isOne(shape.future) && !LazyAnswer.canMake(shape.future)
+        ? new ResultShape(null, returned, null, false, null, null) : shape;
+  }
+
   /** Returns true if the declaration names a lazy result. */
   public boolean hasLazy() {
     return lazy != null || inner != null;
@@ -131,6 +139,12 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
   /** Whether a caller with this declaration gets its proxy from a fluent method. */
   public boolean takesProxy() {
     return mayBeItself && !awaited.isJavaLangObject();
+  }
+
+  /** What ends the overload of a caller with this declaration. */
+  public String wish() {
+    return takesProxy() ? Signatures.FLUENT
+        : !hasLazy() && PublishingBeans.isOne(awaited.getRawClass()) ? Signatures.COPY : "";
   }
 
   /** Converts an answer to the awaited type. If that {@link #takesProxy}, a reference is left to the proxy. */

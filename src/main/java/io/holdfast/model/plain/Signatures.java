@@ -13,6 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Signatures {
   /** Ends the overload of a caller that expects its own proxy as the result. */
   public static final String FLUENT = ":this";
+  /** Ends the overload of a caller that expects a copy of a result which is a publisher, too. */
+  public static final String COPY = ":copy";
   /** The best fit, for a caller that cannot use a reference: it gets null from a fluent method. */
   public static final String UNCHAINED = Arguments.BEST_FIT + ":null";
 
@@ -38,7 +40,8 @@ public final class Signatures {
     if (overload == null || overload.startsWith(Arguments.BEST_FIT)) {
       return null;
     }
-    return overload.endsWith(FLUENT) ? overload.substring(0, overload.length() - FLUENT.length()) : overload;
+    return overload.endsWith(FLUENT) || overload.endsWith(COPY) ? overload.substring(0, overload.lastIndexOf(':'))
+        : overload;
   }
 
   static String nameOf(Class<?> type) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonDeserializeAs;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.Formerly;
@@ -12,6 +13,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.binding.HiddenProperties;
 import io.holdfast.schema.Strictness;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
@@ -157,11 +159,57 @@ class KeptFieldsTest extends WithHost {
     assertThat(map("old-accounts", Value.class).get("k")).isEqualTo(WITH_PIN);
   }
 
+  record Holder(String name, int pin) {
+  }
+
+  public static class Wallet {
+    @JsonIgnoreProperties("pin")
+    public Owner bean = new Owner();
+    @JsonIgnoreProperties("pin")
+    public List<Holder> records = List.of(new Holder("Ann", 4711));
+    @JsonIncludeProperties("name")
+    public Map<String, Integer> entries = Map.of("pin", 4711);
+    @JsonIgnoreProperties("pin")
+    public JsonObject json = JsonObject.of("pin", 4711);
+    @JsonIgnoreProperties("hibernateLazyInitializer")
+    public Owner whole = new Owner();
+  }
+
+  public static class Pocket {
+    public Wallet wallet() {
+      return new Wallet();
+    }
+  }
+
+  @Test
+  void aPutWarnsOnceOfEachPropertyThatLosesAHiddenPartButAResultDoesNot() {
+    try (LogLines log = new LogLines(HiddenProperties.class)) {
+      map("results", Value.class).put("k", await(objects.call(share(new Pocket()), "wallet")));
+      map("results", Wallet.class).get("k");
+      assertThat(log.messages()).noneMatch(line -> line.contains("Wallet"));
+      map("wallets", Wallet.class).put("k", new Wallet());
+      await(objects.queue("wallets-in-line", Wallet.class).put(new Wallet()));
+      assertThat(log.messages()).noneMatch(line -> line.contains("4711")).filteredOn(line -> line.contains("Wallet"))
+          .map(line -> line.replaceAll(".*Wallet\\.(\\w+).*", "$1"))
+          .containsExactlyInAnyOrder("bean", "records", "entries", "json");
+    }
+  }
+
+  @Test
+  void aBeanWithoutEqualsReplacesWhatAnotherVersionOfItsClassHasStored() {
+    map("owners", Value.class).put("k", DictValue.of("name", "Ann", "city", "Oslo"));
+    ConcurrentMap<String, Owner> owners = map("owners", Owner.class);
+    assertThat(owners.replace("k", new Owner(), new Owner())).isFalse();
+    assertThat(owners.replace("k", owners.get("k"), new Owner())).isTrue();
+  }
+
   @Test
   void aDataObjectThatWasStoredByItsGettersIsStillFound() {
     map("rooms", Value.class).put("k", DictValue.of("bedCount", 2));
     SharedDict<String, Room> rooms = objects.dict("rooms", String.class, Room.class);
     assertThat(await(rooms.removeIf("k", await(rooms.get("k"))))).isTrue();
+    map("rooms", Value.class).put("k", DictValue.of("bedCount", 0));
+    assertThat(map("rooms", Object.class).remove("k", new Room())).isTrue();
   }
 
   public static class Room {

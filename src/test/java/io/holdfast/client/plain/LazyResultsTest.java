@@ -9,6 +9,7 @@ import com.google.common.util.concurrent.SettableFuture;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.LogLines;
+import io.holdfast.model.binding.PublishingBeans;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.value.DictValue;
 import io.reactivex.rxjava3.core.Completable;
@@ -203,6 +204,43 @@ class LazyResultsTest extends WithHost {
     String name = share(new Unusual(), "thread", "ticker");
     assertThatThrownBy(() -> call(name, "thread")).hasMessageContaining("java.lang.Thread");
     assertThat(call(name, "ticker")).isEqualTo(Map.of("price", 3L));
+  }
+
+  public static class Exchange {
+    public Ticker open() {
+      return new Ticker();
+    }
+
+    public Ticker open(String symbol) {
+      return new Ticker();
+    }
+
+    public Ticker closed() {
+      return new Ticker() {
+        @Override
+        public void subscribe(Subscriber<? super Integer> subscriber) {
+          Flux.just(1).subscribe(subscriber);
+        }
+      };
+    }
+  }
+
+  public interface ExchangeView {
+    Future<Ticker> open(String symbol);
+  }
+
+  @Test
+  void aCallerThatDeclaresABeanGetsItAlthoughItPublishesForEver() {
+    assertThat(await(objects.existing(ExchangeView.class, share(new Exchange())).open("tea")).price).isEqualTo(3);
+  }
+
+  @Test
+  void anyOtherCallerGetsItsItemsAndTheLogNamesTheSetting() {
+    try (LogLines log = new LogLines(PublishingBeans.class)) {
+      assertThat(call(share(new Exchange()), "closed")).isEqualTo(List.of(1L));
+      call(share(new CountingTill()), "flux");
+      assertThat(log.messages()).singleElement().asString().contains("Ticker", "0.7-beans");
+    }
   }
 
   @Test
