@@ -45,7 +45,7 @@ final class CopyWatch {
       if (isContainer()) {
         unsent = besideItems(type);
         warnOfIgnoredAnnotation();
-      } else if (pending != null && !PublishingBeans.isAlwaysCopied(type)) {
+      } else if (pending != null && !(RecordForm.prefersGetters() && PendingWork.isPublisher(type))) {
         warn("does", pending);
       } else if (BeanReading.mayBeData(declared)) {
         inspect(declared);

@@ -15,7 +15,7 @@ public final class PublishingBeans {
   private static final ClassValue<Boolean> IS_ONE = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> type) {
-      if (PendingWork.whyNotSent(type) == null || ClassUtil.findRawSuperTypes(type, null, true).stream()
+      if (!PendingWork.isPublisher(type) || ClassUtil.findRawSuperTypes(type, null, true).stream()
           .filter(each -> each == type || !each.isInterface() && each != Record.class)
           .anyMatch(each -> OF_LIBRARY.matcher(each.getName()).matches())) {
         return false;
