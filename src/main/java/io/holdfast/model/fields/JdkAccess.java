@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * What an exact copy needs and the JDK has no API for. Every public way to make a record, or to fill a {@code
@@ -76,17 +77,18 @@ final class JdkAccess {
     }
   }
 
-  /** Sets a component of a record that no constructor has made. */
-  static void set(Field component, Object record, Object value) {
-    run(() -> OPEN.lookup.findSetter(component.getDeclaringClass(), component.getName(), component.getType())
-        .invoke(record, value));
+  /** Returns what sets a final field, also of a record that no constructor has made. */
+  static BiConsumer<Object, Object> setterOf(Field field) {
+    MethodHandle setter = run(() -> OPEN.lookup.findSetter(field.getDeclaringClass(),
+        field.getName(), field.getType()));
+    return (owner, value) -> run(() -> setter.invoke(owner, value));
   }
 
   /** Gives an immutable set or map the table of another one of its class. */
   static void copyFields(Object from, Object to) {
     for (Field field : from.getClass().getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers())) {
-        set(field, to, run(() -> OPEN.lookup.unreflectGetter(field).invoke(from)));
+        setterOf(field).accept(to, run(() -> OPEN.lookup.unreflectGetter(field).invoke(from)));
       }
     }
   }

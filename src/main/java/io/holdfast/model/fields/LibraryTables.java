@@ -7,10 +7,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -83,12 +86,8 @@ final class LibraryTables {
       layout.slots.stream().filter(slot -> slot.name.equals("keys")).map(slot -> (Object[]) slot.get(table))
           .forEach(keys -> call(table, "rehash", keys.length));
       return true;
-    } else if (layout.tableKind == Kind.IMMUTABLE) { // a lookup would not show that its own hash code is stale
-      Object copy = call(call(table, "writeReplace"), "readResolve");
-      if (copy.getClass() == table.getClass()) {
-        layout.slots.forEach(slot -> slot.set(table, slot.get(copy)));
-        return true;
-      }
+    } else if (layout.tableKind == Kind.IMMUTABLE && takeCopy(table, layout)) {
+      return true; // in any case, since a lookup would not show that its own hash code is stale
     }
     List<Object> fields = layout.slots.stream().map(slot -> slot.get(table)).toList();
     List<Object> items;
@@ -105,7 +104,29 @@ final class LibraryTables {
         }
       }
     }
-    return findsAll || layout.tableKind == Kind.MUTABLE && refill(table, items);
+    return findsAll || layout.tableKind == Kind.MUTABLE && haveDistinctKeys(table, items) && refill(table, items);
+  }
+
+  private static boolean takeCopy(Object table, ObjectLayout layout) {
+    Object copy;
+    try {
+      copy = call(call(table, "writeReplace"), "readResolve");
+    } catch (RuntimeException equalKeys) {
+      return false;
+    }
+    boolean isWhole = copy.getClass() == table.getClass() && call(copy, "size").equals(call(table, "size"));
+    if (isWhole) {
+      layout.slots.forEach(slot -> slot.set(table, slot.get(copy)));
+    }
+    return isWhole;
+  }
+
+  /** Calls may have changed two keys until they are equal. The table would then take back only one. */
+  private static boolean haveDistinctKeys(Object table, List<Object> items) {
+    int step = table instanceof Set ? 1 : 2;
+    Set<Object> keys = new HashSet<>();
+    boolean mayRepeat = !(table instanceof Set || table instanceof Map);
+    return mayRepeat || IntStream.range(0, items.size() / step).allMatch(place -> keys.add(items.get(place * step)));
   }
 
   /** Of a map: a key, its value, and so on. */

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -54,6 +55,7 @@ final class ObjectLayout implements FieldLayout {
     final boolean isTransient;
     /** Such a field is stored unless it is as the factory has made it. */
     final boolean holdsAddresses;
+    private BiConsumer<Object, Object> ofRecord; // null until it is needed
 
     private Slot(Field field, String name, boolean isNamed, boolean isTransient) {
       this.field = field;
@@ -80,7 +82,8 @@ final class ObjectLayout implements FieldLayout {
     void set(Object owner, Object value) {
       try {
         if (owner instanceof Record) {
-          JdkAccess.set(field, owner, value);
+          ofRecord = ofRecord != null ? ofRecord : JdkAccess.setterOf(field);
+          ofRecord.accept(owner, value);
         } else {
           field.set(owner, value);
         }

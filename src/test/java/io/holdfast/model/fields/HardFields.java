@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.time.DayOfWeek;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.HashMap;
@@ -270,6 +271,14 @@ final class HardFields {
           bob.friends = Set.of(ann, Player.of("eve", 3), Player.of("joe", 4));
           return ann;
         }, (ann, original) -> assertThat(ann.friends.iterator().next().friends.contains(original)).isTrue()),
+        value("such keys in the tables of a library", () -> {
+          List<Player> both = List.of(Player.of("ann", 1), Player.of("bob", 2));
+          Map<Player, Integer> scores = Map.of(both.get(0), 1, both.get(1), 2);
+          List<Collection<?>> tables = List.of(ImmutableSet.copyOf(both), ImmutableMap.copyOf(scores).values(),
+              HashBiMap.create(scores).values());
+          both.forEach(player -> player.name = "eve");
+          return tables;
+        }, (copy, original) -> assertThat(copy).allMatch(table -> table.size() == 2)),
         new Case<>("keys that have become equal", League::new, league -> {
           List<Player> both = List.of(Player.of("ann", 1), Player.of("bob", 2));
           for (Player player : both) {
