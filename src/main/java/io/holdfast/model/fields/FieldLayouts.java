@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class FieldLayouts {
   final FieldChoice choice;
   final StoredClasses classNames;
-  final Constants constants;
+  final StaticConstants constants;
   final FieldWarnings warnings = new FieldWarnings();
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
@@ -32,7 +32,7 @@ final class FieldLayouts {
     this.root = root;
     this.choice = choice;
     classNames = new StoredClasses(root);
-    constants = new Constants(classNames);
+    constants = new StaticConstants(classNames);
   }
 
   static Class<?> boxed(Class<?> type) {

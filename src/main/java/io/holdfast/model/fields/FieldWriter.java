@@ -63,7 +63,7 @@ final class FieldWriter {
     READER, FACTORY, CONSTRUCTOR
   }
 
-  private record DeepObject(Object object, Hashing hashing) {
+  private record DeepObject(Object object, TableContext hashing) {
   }
 
   private final FieldLayouts layouts;
@@ -81,7 +81,7 @@ final class FieldWriter {
   private final Deque<Object> deep = new ArrayDeque<>(); // DeepObjects, and the stored forms of unknown ones
   private final Map<Class<?>, Items> usualMaps = new IdentityHashMap<>(2); // by their declared classes
   private final Map<Class<?>, Items> usualCollections = new IdentityHashMap<>(2);
-  private Hashing hashing = Hashing.NONE;
+  private TableContext hashing = TableContext.NONE;
   private int knownClasses = -1;
   private boolean hasNewIds;
   private JavaType lastDeclared; // items mostly have one class, and this spares their lookups
@@ -195,7 +195,7 @@ final class FieldWriter {
 
   /** @param replaces whether a reader would take it for the contents of what the factory has put there */
   private void scalar(Object object, Scalar scalar, Class<?> wanted, boolean replaces) throws IOException {
-    if (hashing != Hashing.NONE) {
+    if (hashing != TableContext.NONE) {
       hashing.checkScalar(object, warnings);
     }
     Value value = scalar.write().apply(object);
@@ -501,7 +501,7 @@ final class FieldWriter {
   // ---------------------------------------------------------------- fields
 
   private void fields(Object object, ObjectLayout layout, Home home, Maker maker) throws IOException {
-    Hashing outer = hashing;
+    TableContext outer = hashing;
     outer.checkObject(layout, warnings);
     hashing = outer.inside(layout);
     if (!layout.wasWritten && layout.type != Object.class) {

@@ -108,7 +108,7 @@ final class ObjectLayout implements FieldLayout {
         : field.getDeclaringClass().getSimpleName() + "." + field.getName(),
         isNamed.test(field), Modifier.isTransient(field.getModifiers()) && !writesItself)));
     tableKind = base != null || type.isRecord() ? LibraryTables.Kind.NONE : LibraryTables.kindOf(type, slots);
-    keepsHashCodes = Hashing.seemsToKeepCodes(this);
+    keepsHashCodes = TableContext.seemsToKeepCodes(this);
     hashesByIdentity = Stream.of(type.getMethods())
         .anyMatch(method -> method.getName().equals("hashCode") && method.getDeclaringClass() == Object.class);
     isAnonymous = type.isAnonymousClass();

@@ -15,9 +15,9 @@
  *   <li>An object that a call has made is restored without a constructor, unless the state lacks one of its fields.
  *       {@code NestedObjects} has those rules. {@code JdkAccess} keeps a record's checks and a map's eviction out.
  *   <li>Hash codes differ between JVMs, so each {@code Keyed} collection places its items when all is read. {@code
- *       LibraryTables} does that for libraries, and {@code Hashing} tells a writer where that is not possible.
- *   <li>{@code Constants} keep their identity. {@code StoredClasses} finds a class by its name, and {@code Bounds} says
- *       whether its place admits it.
+ *       LibraryTables} does that for libraries, and {@code TableContext} tells a writer where that is not possible.
+ *   <li>{@code StaticConstants} keep their identity. {@code StoredClasses} finds a class by its name, and
+ *       {@code Bounds} says whether its place admits it.
  *   <li>A copy that may differ although the class may be right gets one of the {@code FieldWarnings}, never a refusal.
  *       Most come from {@code UnstoredFields}.
  * </ul>

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * restore never overwrites them. The <i>used</i> ones belong to other classes that this code refers to. A factory may
  * have passed such an object to the instance as its data, so that one is restored in place.
  */
-final class Constants {
+final class StaticConstants {
   private static final Map<String, Object> OF_JDK = Map.of("Collections.reverseOrder", Collections.reverseOrder(),
       "Comparator.naturalOrder", Comparator.naturalOrder(), "String.CASE_INSENSITIVE_ORDER",
       String.CASE_INSENSITIVE_ORDER);
@@ -60,7 +60,7 @@ final class Constants {
   /** Reading these would run their static initializers. Until those run, they have no constants. */
   private final List<Used> uninitialized = new ArrayList<>();
 
-  Constants(StoredClasses classes) {
+  StaticConstants(StoredClasses classes) {
     this.classes = classes;
     OF_JDK.forEach((name, constant) -> own.put(constant, name));
   }
@@ -85,7 +85,7 @@ final class Constants {
     Class<?> holder = classes.find(name.substring(0, dot), Object.class);
     return holder == null ? null : FIELDS.get(holder).stream()
         .filter(field -> field.getName().equals(name.substring(dot + 1)) && mayRead(field, bound.getRawClass()))
-        .map(Constants::valueOf).filter(bound.getRawClass()::isInstance).findAny().orElse(null);
+        .map(StaticConstants::valueOf).filter(bound.getRawClass()::isInstance).findAny().orElse(null);
   }
 
   /** Reading a field initializes its class, and an imported state must not choose just any. */

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * @param suspect an object that only seems to keep hash codes; null for none. That gets a warning
  * @param rebuilt the nearest table that a restore rebuilds, with the nodes of its package; null for none
  */
-record Hashing(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebuilt) {
-  static final Hashing NONE = new Hashing(null, null, null);
+record TableContext(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebuilt) {
+  static final TableContext NONE = new TableContext(null, null, null);
   private static final Pattern HASH_FIELD = Pattern.compile("(?i)_?(cached)?hash(code)?");
 
   /** Whether a class looks like a hash table of another kind, or caches its own hash code. */
@@ -30,15 +30,15 @@ record Hashing(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebuilt) {
   }
 
   /** Returns what is around the fields of such an object. */
-  Hashing inside(ObjectLayout layout) {
+  TableContext inside(ObjectLayout layout) {
     if (layout.tableKind == Kind.FIXED) {
       boolean isKeyed = Map.class.isAssignableFrom(layout.type) || Set.class.isAssignableFrom(layout.type);
-      return new Hashing(isKeyed ? layout : fixed, isKeyed || layout.keepsHashCodes ? layout : suspect, null);
+      return new TableContext(isKeyed ? layout : fixed, isKeyed || layout.keepsHashCodes ? layout : suspect, null);
     } else if (layout.tableKind != Kind.NONE) {
-      return new Hashing(fixed, suspect, layout);
+      return new TableContext(fixed, suspect, layout);
     }
     return layout.keepsHashCodes && (rebuilt == null || !isOfVendor(layout, rebuilt))
-        ? new Hashing(fixed, layout, rebuilt) : this;
+        ? new TableContext(fixed, layout, rebuilt) : this;
   }
 
   /** A table inherits its nodes, so they are in the package of one of its superclasses. */
