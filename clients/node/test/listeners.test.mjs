@@ -79,6 +79,20 @@ test('only a poll that was sent after the answer of a call forgets its listener'
   assert.deepEqual(heard, ['a']);
 });
 
+test('the poll after a lost one confirms the events that were heard', async (t) => {
+  const { next, bell } = await begin(t);
+  const heard = [];
+  const added = bell.add((event) => heard.push(event));
+  (await next('$listeners')).answer(PLACES);
+  (await next('$events')).answer(page(0, [], []));
+  const [poll, add] = [await next('$events'), await next('add')];
+  add.answer();
+  await added;
+  poll.answer(page(7, [[[1], 'call', ['once']]], null));
+  (await next('$events')).fail('Unknown');
+  assert.deepEqual([(await next('$events')).args, heard], [['s', 7], ['once']]);
+});
+
 test("a dict's listener names the host that it needs, and gets a gap for what is too large", async (t) => {
   const { client, next } = await begin(t);
   const dict = client.at(new Reference('stock', 'dict', 7));

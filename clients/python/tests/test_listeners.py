@@ -236,6 +236,18 @@ class ScriptedTest(unittest.TestCase):
         poller.join(LATEST_S)
         self.assertEqual((False, True), (poller.is_alive(), self.heard.empty()))
 
+    def test_the_poll_after_a_lost_one_confirms_the_events_that_were_heard(self) -> None:
+        nothing = {"stream": "s", "next": 0, "events": [], "held": None}
+        bell = self.client.Bell()
+        self.thread.submit(bell.add, self.heard.put)
+        self.host.next("$listeners").answer({"add": [{"position": 0, "name": "listener", "methods": ["accept"]}]})
+        self.host.next("$events").answer({**nothing, "held": []})
+        calls = {call.op: call for call in (self.host.next(), self.host.next())}
+        calls["add"].answer()
+        calls["$events"].answer({**nothing, "next": 7, "events": [[[1], "accept", ["once"]]]})
+        self.host.next("$events").fail("Unknown")
+        self.assertEqual((["s", 7], "once"), (list(self.host.next("$events").args), self.heard.get(timeout=LATEST_S)))
+
     def test_a_dict_names_the_host_that_it_needs_and_reports_a_gap_for_what_is_too_large(self) -> None:
         stock = self.client.dict()
         refused = self.thread.submit(stock.listen, self.heard.put)

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A bad network between a client and a bridge: cuts connections, swallows or holds back what the host says, refuses new
@@ -29,6 +30,7 @@ public final class CuttingProxy {
   private final Set<NetSocket> swallowed = ConcurrentHashMap.newKeySet();
   private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
   private volatile boolean holding;
+  private final AtomicReference<String> toLose = new AtomicReference<>();
   private final AtomicInteger refused = new AtomicInteger();
   private final AtomicInteger passed = new AtomicInteger();
 
@@ -62,7 +64,10 @@ public final class CuttingProxy {
         swallowed.add(host);
       }
       client.handler(bytes -> {
-        if (!silenced.contains(client)) {
+        String lose = toLose.get();
+        if (lose != null && bytes.toString().contains(lose) && toLose.compareAndSet(lose, null)) {
+          cut();
+        } else if (!silenced.contains(client)) {
           host.write(bytes);
         }
       });
@@ -110,6 +115,16 @@ public final class CuttingProxy {
     } else {
       swallowed.clear();
     }
+  }
+
+  /** Breaks the connections instead of passing on the next request that contains this text. */
+  public void loseRequest(String text) {
+    toLose.set(text);
+  }
+
+  /** Whether that request has come. */
+  public boolean hasLostRequest() {
+    return toLose.get() == null;
   }
 
   /** Whether to let no answer of the host through on connections to come. */
