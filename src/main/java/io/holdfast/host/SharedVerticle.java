@@ -214,7 +214,7 @@ public final class SharedVerticle implements Deployable {
     if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(ChronoUnit.YEARS.getDuration()) > 0) {
       throw new IllegalArgumentException("the time limit is " + limit + "; give one between a millisecond and a year");
     }
-    return changed(remote, typed, new CallRules(limit.toMillis(), rules.isReentrant()));
+    return changed(remote, typed, new CallRules(limit.toMillis(), rules.isReentrant(), rules.listenerRemoval()));
   }
 
   /**
@@ -228,7 +228,23 @@ public final class SharedVerticle implements Deployable {
     if (recipe != null && recipe.hasState()) {
       throw new IllegalStateException(CallRules.NOT_WITH_STATE);
     }
-    return changed(remote, typed, new CallRules(rules.timeLimitMs(), true));
+    return changed(remote, typed, new CallRules(rules.timeLimitMs(), true, rules.listenerRemoval()));
+  }
+
+  /**
+   * Returns an object whose ended listeners are removed by this method, as in {@code listenerRemoval(News.class,
+   * "removeListener")}. The host calls it in a turn when a listener's client has gone, and edits no collection itself.
+   * Name one method for each kind of listener.
+   *
+   * @param type the class of the instance or of its children, or a supertype
+   * @param method takes only the listener, and may be private. It must accept a listener that the object does not have
+   * @throws IllegalArgumentException if the class has no such method
+   * @throws IllegalStateException for an object of a declared type
+   */
+  public SharedVerticle listenerRemoval(Class<?> type, String method) {
+    requirePlain("listenerRemoval");
+    return changed(remote, typed,
+        new CallRules(rules.timeLimitMs(), rules.isReentrant(), rules.listenerRemoval().with(type, method)));
   }
 
   private void requirePlain(String option) {
@@ -271,8 +287,8 @@ public final class SharedVerticle implements Deployable {
   }
 
   /**
-   * Whether this is a listener that a shared object has been given, and whose client has gone. The host removes such a
-   * listener from most collections in the object's fields. Use this where it stays (docs/references.md).
+   * Whether this is a listener that a shared object has been given, and whose client has gone. Use this where such a
+   * listener stays, unless you name its {@link #listenerRemoval} (docs/references.md).
    */
   public static boolean hasEnded(Object listener) {
     return InstanceReferences.hasEnded(listener);

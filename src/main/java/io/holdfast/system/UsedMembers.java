@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,8 +46,17 @@ public final class UsedMembers {
    *
    * @param method its name and descriptor, joined
    * @param members as in {@link #ofAllClasses}; it may list too many, because operands are not told from instructions
+   * @param uses the same members, with their places
    */
-  public record MethodBody(String method, Set<String> members, List<CatchClause> catches) {
+  public record MethodBody(String method, Set<String> members, List<MemberUse> uses, List<CatchClause> catches) {
+  }
+
+  /**
+   * An instruction that names a member.
+   *
+   * @param line of the source; -1 if the file has no line numbers
+   */
+  public record MemberUse(int at, int line, String member) {
   }
 
   /** The class of exceptions that is caught for the instructions in a range, which excludes its end. */
@@ -110,10 +119,7 @@ public final class UsedMembers {
 
   private static MethodBody body(String name, ByteBuffer code, Uses pool) {
     int end = code.position(2 * Short.BYTES).getInt() + code.position(); // after the sizes of the stack and the frame
-    Set<String> members = IntStream.range(code.position(), end - Short.BYTES)
-        .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
-        .mapToObj(at -> pool.members.get((int) code.getChar(at + 1))).filter(Objects::nonNull)
-        .collect(Collectors.toSet());
+    int start = code.position();
     List<CatchClause> catches = new ArrayList<>();
     for (int left = code.position(end).getChar(); left > 0; left--) {
       int from = code.getChar();
@@ -121,7 +127,26 @@ public final class UsedMembers {
       code.getChar(); // where the handler is
       catches.add(new CatchClause(from, to, pool.classes.getOrDefault((int) code.getChar(), "").replace('/', '.')));
     }
-    return new MethodBody(name, members, catches);
+    NavigableMap<Integer, Integer> lines = lines(code, pool);
+    List<MemberUse> uses = IntStream.range(start, end - Short.BYTES)
+        .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
+        .mapToObj(at -> new MemberUse(at - start, lines.floorEntry(at - start).getValue(),
+            pool.members.get((int) code.getChar(at + 1)))).filter(use -> use.member != null).toList();
+    return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, catches);
+  }
+
+  /** Reads the attributes of the code. Returns each line by the place of its first instruction. */
+  private static NavigableMap<Integer, Integer> lines(ByteBuffer code, Uses pool) {
+    NavigableMap<Integer, Integer> lines = new TreeMap<>(Map.of(0, -1));
+    for (int attributes = code.getChar(); attributes > 0; attributes--) {
+      boolean hasLines = pool.texts[code.getChar()].equals("LineNumberTable");
+      int end = code.getInt() + code.position();
+      for (int left = hasLines ? code.getChar() : 0; left > 0; left--) {
+        lines.put((int) code.getChar(), (int) code.getChar());
+      }
+      code.position(end);
+    }
+    return lines;
   }
 
   private static DataInputStream fileOf(Class<?> type) throws IOException {

@@ -20,6 +20,7 @@ import io.holdfast.object.StallWatch;
 import io.holdfast.object.UserObject;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.object.reference.InstanceReferences.ChildRule;
+import io.holdfast.object.reference.ListenerRemoval;
 import io.holdfast.object.reference.ReferenceOwner;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
@@ -58,7 +59,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
   boolean onWorker; // its class or its deployment says so
   private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
-  private CallRules rules = CallRules.DEFAULT;
+  private volatile CallRules rules = CallRules.DEFAULT;
   private final LoopBlocking blocking = new LoopBlocking(this::loggedName);
   private final Map<Call, RunningMethod> awaited = new LinkedHashMap<>(0); // the oldest first
   private RunningMethod latest; // has returned a Future, and is about to be awaited; else null
@@ -369,6 +370,11 @@ public abstract class PlainObject<F> extends UserObject<F> {
       @Override
       public RefValue reference() {
         return reference;
+      }
+
+      @Override
+      public ListenerRemoval listenerRemoval() {
+        return rules.listenerRemoval();
       }
 
       @Override

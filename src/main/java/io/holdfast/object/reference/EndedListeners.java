@@ -3,10 +3,13 @@ package io.holdfast.object.reference;
 import io.holdfast.model.Arguments;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides when an instance is searched for ended listeners. On the object's context, except for {@link #sweep}. */
+/** Decides when ended listeners are removed from an instance. On the object's context, except for {@link #sweep}. */
 final class EndedListeners {
   /** The search is a call, so that it has the turn and the thread of the methods, and its result is stored. */
   static final String OPERATION = "$sweep";
@@ -15,10 +18,14 @@ final class EndedListeners {
   private static final long RETRY_MS = 2_000;
   /** Keeps the searches of a large instance to a few percent of its time. */
   private static final int VISITS_PER_MS = 100;
+  /** In one turn. A declared method may search a long list for each listener, and other calls wait meanwhile. */
+  private static final int MOST_REMOVALS = 200;
   /** A field for one listener keeps an ended one without harm. */
   private static final int WORTH_A_WARNING = 100;
 
   private final ReferenceOwner owner;
+  private final DeclaredSweep declared;
+  private final Queue<RemoteListener> waiting = new ConcurrentLinkedQueue<>(); // for their first sweep
   private List<RemoteListener> unswept = new ArrayList<>();
   private boolean isPlanned;
   private boolean isStopped;
@@ -29,9 +36,11 @@ final class EndedListeners {
 
   EndedListeners(ReferenceOwner owner) {
     this.owner = owner;
+    declared = new DeclaredSweep(owner);
   }
 
   void add(RemoteListener ended) {
+    waiting.add(ended);
     unswept.add(ended);
     plan(LEAST_PAUSE_MS);
   }
@@ -53,15 +62,29 @@ final class EndedListeners {
     }));
   }
 
-  void sweep(List<Object> roots, ListenerUsage code) {
-    ListenerSweep sweep = new ListenerSweep(roots, code);
+  void sweep(Object instance, Children children, ListenerUsage code) {
+    boolean isDeclared = owner.listenerRemoval().isDeclared();
+    for (int i = 0; !waiting.isEmpty() && (!isDeclared || i < MOST_REMOVALS); i++) {
+      RemoteListener listener = waiting.remove();
+      listener.isForgotten = true;
+      if (isDeclared) {
+        declared.remove(listener, instance);
+      }
+    }
+    if (isDeclared) {
+      wasComplete = waiting.isEmpty();
+      remaining = declared.remaining();
+      return;
+    }
+    ListenerSweep sweep = new ListenerSweep(Stream.concat(Stream.of(instance), children.instances().stream()).toList(),
+        code);
     wasComplete = sweep.isComplete();
     visits = sweep.visits();
     remaining = sweep.remaining().values().stream().mapToInt(Integer::intValue).sum();
     if (wasComplete && remaining >= WORTH_A_WARNING && !hasWarned) {
       hasWarned = true;
-      log.warn("'{}' keeps listeners whose clients have gone: {}. Keep listeners directly in a Set, or remove those "
-          + "for which SharedVerticle.hasEnded is true", owner.reference().name(), sweep.remaining());
+      log.warn("'{}' keeps listeners whose clients have gone: {}. Name the method that removes one with "
+          + "SharedVerticle.listenerRemoval", owner.reference().name(), sweep.remaining());
     }
   }
 

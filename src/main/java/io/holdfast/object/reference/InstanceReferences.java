@@ -23,6 +23,7 @@ import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.system.GarbageCollection;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -223,7 +224,8 @@ public final class InstanceReferences {
     return OwnThreads.HOST.run(owner.host().codeContext(), () -> {
       listeners.prune();
       if (listeners.room(session) < enough) {
-        System.gc();
+        listeners.stopKeeping(session);
+        GarbageCollection.run();
         listeners.prune();
       }
       nextCollectionMs = listeners.room(session) < enough ? owner.host().clock().nowMs() + FUTILE_MS : Long.MIN_VALUE;
@@ -248,7 +250,7 @@ public final class InstanceReferences {
     return operation.method().getDeclaringClass() != ReferenceChores.class ? target : new ReferenceChores() {
       @Override
       public void removeEndedListeners() {
-        ended.sweep(Stream.concat(Stream.of(target), children.instances().stream()).toList(), listeners.usage);
+        ended.sweep(target, children, listeners.usage);
       }
 
       @Override
@@ -277,13 +279,23 @@ public final class InstanceReferences {
 
   /** Why the result of this method must not leave the instance; null if it may. */
   public String refusalOf(PlainMethod method, Object result) {
-    return rule == ChildRule.REFUSE && method.returnsReference() && result != null && !(result instanceof Value)
-        && result != instance.get() && ReferenceHandler.behind(result) == null ? noChildren(method.shape().awaited())
+    return rule == ChildRule.REFUSE && isChild(method, result, instance.get()) ? noChildren(method.shape().awaited())
         : null;
   }
 
+  /** Whether the result of this method of the instance would become its child. */
+  public static boolean isChild(PlainMethod method, Object result, Object parent) {
+    return method.returnsReference() && result != null && !(result instanceof Value) && result != parent
+        && ReferenceHandler.behind(result) == null;
+  }
+
   private String noChildren(JavaType type) {
-    return "'" + owner.reference().name() + "' is durable, so it cannot return its own "
+    return noChildren(owner.reference().name(), type);
+  }
+
+  /** Why a durable object of this name must not return a child of this type. */
+  public static String noChildren(String name, JavaType type) {
+    return "'" + name + "' is durable, so it cannot return its own "
         + type.getRawClass().getSimpleName() + " by reference: that would not survive a takeover. Let its methods "
         + "take a key instead, or deploy it with SharedVerticle.singleton";
   }

@@ -53,8 +53,9 @@ final class InstanceScope extends ReferenceScope {
       throw new IllegalArgumentException("but one function cannot stand for the methods "
           + String.join(", ", ListenerType.of(type).methods()) + "; pass an object that has them");
     }
-    RemoteListener listener = of.listeners.passedBy(call, reference,
-        of.listeners.usage.holdsWeakly(of.targetOf(call).getClass()));
+    Object target = of.targetOf(call);
+    RemoteListener listener = of.listeners.passedBy(call, target, reference,
+        of.listeners.usage.holdsWeakly(target.getClass()));
     of.children.passed(ReferenceNames.childCalledBy(call.operation()), listener);
     return listener.as(type);
   }

@@ -73,8 +73,8 @@ final class ListenerTable {
 
   // ---------------------------------------------------------------- listeners come
 
-  /** The listener that is an argument of this call. */
-  synchronized RemoteListener passedBy(Call call, RefValue reference, boolean mayBeHeldWeakly) {
+  /** The listener that is an argument of this call of the instance or a child. */
+  synchronized RemoteListener passedBy(Call call, Object target, RefValue reference, boolean mayBeHeldWeakly) {
     String session = call.sender() instanceof Sender.Client ? call.caller().session() : null;
     RemoteListener listener;
     if (ReferenceNames.isListener(reference)) {
@@ -88,8 +88,13 @@ final class ListenerTable {
       }
     }
     Mailbox.Registration known = listener.mailbox.registered.get(listener.id.value());
-    known.additions = Math.max(0, known.additions
-        + (REMOVES.matcher(ReferenceNames.methodOf(call.operation())).matches() ? -1 : 1));
+    String method = ReferenceNames.methodOf(call.operation());
+    ListenerRemoval removal = owner.listenerRemoval();
+    boolean isRemoval = removal.isRemoval(target, method);
+    if (removal.isDeclared()) {
+      listener.passedTo(target, isRemoval);
+    }
+    known.additions = Math.max(0, known.additions + (isRemoval || REMOVES.matcher(method).matches() ? -1 : 1));
     known.kept = known.additions > 0 && (mayBeHeldWeakly || known.kept != null) ? listener : null;
     return listener;
   }
@@ -104,6 +109,7 @@ final class ListenerTable {
     boolean isNew = !mailbox.registered.containsKey(id);
     RemoteListener listener = register(mailbox, id, stored);
     if (isNew) {
+      listener.restored();
       mailbox.registered.get(id).additions = 1;
       add(Mailbox.PendingEvent.gap(nextNumber++, listener));
     }
@@ -300,6 +306,17 @@ final class ListenerTable {
       }
     }
     pruneAt = count + Math.max(FEWEST_TO_PRUNE, Math.max(count, mailboxes.size()) / 4);
+  }
+
+  /**
+   * With a declared removal, every listener is kept alive, because the class may hold it weakly. This ends that for
+   * those that fill the limit of this session, so that a collection finds the ones that the class has dropped.
+   */
+  synchronized void stopKeeping(String session) {
+    if (owner.listenerRemoval().isDeclared()) {
+      mailboxes.values().stream().filter(each -> count >= MOST || each.key.equals(ClientId.of(session)))
+          .forEach(each -> each.registered.values().forEach(known -> known.kept = null));
+    }
   }
 
   /** Ends a listener that its client no longer runs. On the object's context. */

@@ -5,6 +5,7 @@ import io.holdfast.system.OwnThreads;
 import io.holdfast.system.UsedMembers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads from a user's class files how the code treats its listeners, so that the end of one does it no harm. */
@@ -62,10 +64,15 @@ final class ListenerUsage {
     this.owner = owner;
   }
 
+  /** Then no file is read. */
+  private boolean isDeclared() {
+    return owner.listenerRemoval().isDeclared();
+  }
+
   /** Reads the files for a class once, away from the event loop. */
   Future<?> read(Class<?> type) {
     Context context = owner.host().codeContext();
-    if (context == null) { // a test kit has no event loop, and reads them when it needs them
+    if (isDeclared() || context == null) { // a test kit has no event loop, and reads them when it needs them
       return Future.succeededFuture();
     }
     return readings.computeIfAbsent(type, first -> OwnThreads.HOST.run(context, () -> {
@@ -99,18 +106,34 @@ final class ListenerUsage {
 
   /** Whether the class may expect a listener's owner to keep it alive. */
   boolean holdsWeakly(Class<?> type) {
-    return read(type).isComplete() && HOLDS_WEAKLY.get(type);
+    return isDeclared() || read(type).isComplete() && HOLDS_WEAKLY.get(type);
   }
 
   /** The exceptions that the user's code catches around the running call of this proxy, as far as it is read. */
   Set<String> caughtAround(Object proxy) {
-    return STACK.walk(frames -> frames.dropWhile(each -> each.getDeclaringClass() != proxy.getClass()).skip(1)
-        .takeWhile(each -> !RemoteTypes.isOfJdk(each.getDeclaringClass()))
-        .filter(each -> read(each.getDeclaringClass()).isComplete())
-        .flatMap(frame -> BODIES.get(frame.getDeclaringClass()).stream()
-            .filter(body -> body.method().equals(frame.getMethodName() + frame.getDescriptor()))
-            .flatMap(body -> body.catches().stream())
-            .filter(each -> each.from() <= frame.getByteCodeIndex() && frame.getByteCodeIndex() < each.to()))
-        .map(UsedMembers.CatchClause::exception).collect(Collectors.toSet()));
+    if (isDeclared()) {
+      return Set.of();
+    }
+    List<StackFrame> frames = STACK.walk(all -> all.dropWhile(each -> each.getDeclaringClass() != proxy.getClass())
+        .takeWhile(each -> each.getDeclaringClass() == proxy.getClass()
+            || !RemoteTypes.isOfJdk(each.getDeclaringClass())).toList());
+    return IntStream.range(1, frames.size()).filter(i -> read(frames.get(i).getDeclaringClass()).isComplete()).boxed()
+        .flatMap(i -> caughtIn(frames.get(i), frames.get(i - 1).getMethodName())).collect(Collectors.toSet());
+  }
+
+  /**
+   * An agent such as JaCoCo moves the instructions away from their places in the file, but keeps their lines. Then a
+   * clause counts if it covers each call on the line that may be the running one.
+   */
+  private static Stream<String> caughtIn(StackFrame frame, String callee) {
+    return BODIES.get(frame.getDeclaringClass()).stream()
+        .filter(body -> body.method().equals(frame.getMethodName() + frame.getDescriptor())).flatMap(body -> {
+          List<Integer> onLine = body.uses().stream().filter(use -> use.line() == frame.getLineNumber()
+              && use.member().contains("." + callee + "(")).map(UsedMembers.MemberUse::at).toList();
+          int running = frame.getByteCodeIndex();
+          List<Integer> places = onLine.isEmpty() || onLine.contains(running) ? List.of(running) : onLine;
+          return body.catches().stream()
+              .filter(each -> places.stream().allMatch(at -> each.from() <= at && at < each.to()));
+        }).map(UsedMembers.CatchClause::exception);
   }
 }

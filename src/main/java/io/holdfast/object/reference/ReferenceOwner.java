@@ -12,6 +12,9 @@ public interface ReferenceOwner {
 
   RefValue reference();
 
+  /** What its deployment declares. Known from the instance's first call on; callable from any thread. */
+  ListenerRemoval listenerRemoval();
+
   /** Whether a call has begun whose changes could still be taken back. On the object's context, as the rest. */
   boolean isInCall();
 

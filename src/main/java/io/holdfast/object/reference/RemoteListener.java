@@ -13,7 +13,9 @@ import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,8 +30,16 @@ final class RemoteListener {
   volatile boolean isAbandoned;
   /** Whether the instance's collections were searched for it after its end. */
   volatile boolean isSwept;
+  /**
+   * Whether a state no longer names it. That changes only in the turn of a sweep, so the state never changes by itself,
+   * and an instance that takes over before then knows it for one listener in all its places.
+   */
+  volatile boolean isForgotten;
   private final RefValue stored;
-  private final List<Stub> stubs = new ArrayList<>(1); // guarded by this
+  private final List<Stub> stubs = new ArrayList<>(1); // this and the rest: guarded by this
+  /** With a declared removal: how often the instance and each child have got it, and not as one to remove. */
+  private Map<Object, Integer> holders = Map.of();
+  private boolean isRestored; // so the instance has it, unless it was removed since
 
   RemoteListener(Mailbox mailbox, long id, RefValue stored) {
     this.mailbox = mailbox;
@@ -49,6 +59,32 @@ final class RemoteListener {
 
   boolean hasEnded() {
     return isAbandoned || mailbox.hasEnded;
+  }
+
+  synchronized void passedTo(Object holder, boolean isRemoval) {
+    holders = holders.isEmpty() ? new IdentityHashMap<>(2) : holders;
+    if (isRemoval) {
+      isRestored &= holders.containsKey(holder);
+      holders.computeIfPresent(holder, (same, count) -> count == 1 ? null : count - 1);
+    } else {
+      holders.merge(holder, 1, Integer::sum);
+    }
+  }
+
+  synchronized void restored() {
+    isRestored = true;
+  }
+
+  /** The objects that may still have it. A further call returns none. */
+  synchronized List<Object> takeHolders(Object instance) {
+    List<Object> all = isRestored ? List.of(instance) : List.copyOf(holders.keySet()); // a state has no children
+    holders = Map.of();
+    isRestored = false;
+    return all;
+  }
+
+  synchronized List<Object> proxies() {
+    return stubs.stream().map(each -> each.proxy).toList();
   }
 
   /** Always the same object for an interface, because some classes remove a listener by its identity. */
@@ -80,7 +116,7 @@ final class RemoteListener {
 
     @Override
     public RefValue knownReference() {
-      return hasEnded() ? ENDED : stored;
+      return isForgotten ? ENDED : stored;
     }
 
     @Override

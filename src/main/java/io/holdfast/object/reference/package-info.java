@@ -12,6 +12,9 @@
  * <p><b>The class decides how long it has a listener.</b> Only it and waiting events refer to one strongly, so nobody
  * has to know which method removes it.
  *
+ * <p><b>An ended listener is removed in a turn.</b> {@code DeclaredSweep} calls the methods that the deployment has
+ * named. Without any, {@code ListenerSweep} edits the collections that {@code ListenerUsage} takes for safe.
+ *
  * <p>The user's code calls listeners on any thread. The monitor of {@code ListenerTable} guards all mailboxes, and
  * neither a conversion nor an answer runs under it.
  */
