@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.DurableKit;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
@@ -8,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 class EmployeeTest {
   public interface EmployeeView {
     Future<Long> raiseSalary(int percent);
+  }
+
+  @Test
+  void aRestoredEmployeeBehavesAsALocalOne() {
+    DurableKit kit = DurableKit.of(vertx -> SharedVerticle.durable("bob", Employee.class, Employee::new));
+    kit.call("raiseSalary", 10).randomCalls(50, 1);
+    assertEquals(List.of(), kit.verify());   // no warnings
   }
 
   @Test

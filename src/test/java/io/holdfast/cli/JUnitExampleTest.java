@@ -17,7 +17,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
-/** The test in {@code examples/junit-restart} passes, without a flag of the compiler. */
+/** The tests in {@code examples/junit-restart} pass, without a flag of the compiler. */
 @LongTest
 class JUnitExampleTest {
   @Test
@@ -30,6 +30,6 @@ class JUnitExampleTest {
           .selectors(selectClass(loader.loadClass("EmployeeTest"))).build(), results);
     }
     assertThat(results.getSummary().getFailures()).extracting(Failure::getException).isEmpty();
-    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(1);
+    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(2);
   }
 }
