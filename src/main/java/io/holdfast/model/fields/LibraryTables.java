@@ -6,10 +6,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -117,8 +119,19 @@ final class LibraryTables {
     boolean isWhole = copy.getClass() == table.getClass() && call(copy, "size").equals(call(table, "size"));
     if (isWhole) {
       layout.slots.forEach(slot -> slot.set(table, slot.get(copy)));
+    } else if (table instanceof Map<?, ?> map && map.size() == 1) {
+      fillBuckets(table, layout);
     }
     return isWhole;
+  }
+
+  /** Guava copies a map of one entry to a class without a table. In every bucket, any hash code finds that entry. */
+  private static void fillBuckets(Object table, ObjectLayout layout) {
+    for (Slot slot : layout.slots) {
+      if (slot.name.equals("table") && slot.get(table) instanceof Object[] buckets) {
+        Stream.of(buckets).filter(Objects::nonNull).findFirst().ifPresent(entry -> Arrays.fill(buckets, entry));
+      }
+    }
   }
 
   /** Calls may have changed two keys until they are equal. The table would then take back only one. */

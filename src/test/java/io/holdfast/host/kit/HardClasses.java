@@ -24,6 +24,7 @@ import io.holdfast.kit.Seeds;
 import io.vertx.core.Vertx;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Currency;
@@ -50,6 +51,7 @@ final class HardClasses {
   static List<DurableKit> withLibraryFields() {
     return List.of(
         DurableKit.of(vertx -> SharedVerticle.durable("till", Till.class, Till::new)).randomCalls(40, Seeds.of(1)),
+        DurableKit.of(vertx -> SharedVerticle.durable("revised", Revised.class, Revised::new)).call("reviseAll"),
         DurableKit.of(vertx -> SharedVerticle.durable("rates", Rates.class, Rates::new)).randomCalls(40, Seeds.of(5)),
         DurableKit.of(vertx -> SharedVerticle.durable("rota", Rota.class, Rota::new)).randomCalls(40, Seeds.of(2)),
         DurableKit.of(vertx -> SharedVerticle.durable("roads", Roads.class, Roads::new)).randomCalls(40, Seeds.of(3)),
@@ -84,6 +86,17 @@ final class HardClasses {
 
     public Long limit(Currency currency) {
       return limits.get(currency);
+    }
+  }
+
+  /** A key that is put twice leaves a table with one entry, where Guava's own copy would be of another class. */
+  public static final class Revised {
+    private final List<Map<Month, Integer>> budgets = new ArrayList<>();
+
+    public void reviseAll() {
+      for (Month month : Month.values()) { // each has an even chance to keep its bucket
+        budgets.add(ImmutableMap.<Month, Integer>builder().put(month, 1).put(month, 2).buildKeepingLast());
+      }
     }
   }
 
