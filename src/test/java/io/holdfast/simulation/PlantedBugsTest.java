@@ -151,7 +151,7 @@ public final class PlantedBugsTest {
         "Math.min(actor.reminderMs(), actor.expiryMs())",
         "actor.answerBytes() > 0 ? actor.expiryMs() : actor.reminderMs()", "during a rest"),
     STARTS_A_DURABLE_OBJECT_AFRESH(CLASSES, "object.instance.StandingInstance",
-        "StateBecame stored = «kept»;", "(StateBecame) null", ""),
+        "StateBecame stored = «unstored != null ? unstored : kept»;", "(StateBecame) null", ""),
     SENDS_AN_EVENT_BEFORE_IT_IS_DURABLE(REFERENCES, "object.reference.ListenerTable",
         "«owner.durable()».onSuccess", "io.vertx.core.Future.succeededFuture()", "before it was durable"),
     HIDES_THE_GAP_OF_A_FAILOVER(REFERENCES, "object.reference.ListenerTable", "if («isNew») {", "!isNew", "heard"),

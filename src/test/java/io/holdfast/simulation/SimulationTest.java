@@ -23,7 +23,7 @@ class SimulationTest {
   /** The continuous build runs the seeds from 1 to this. */
   static final int USUAL_SEEDS = 65;
   /** Any change of the product shifts what a seed does. So many later seeds may add what the usual ones have missed. */
-  private static final int SPARE_SEEDS = 12;
+  private static final int SPARE_SEEDS = 40;
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
   private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(USUAL_SEEDS, 500));
 
