@@ -46,6 +46,9 @@ final class FieldLayouts {
       byClass.put(type, known);
       classNames.note(type);
       constants.note(type);
+      if (known instanceof ObjectLayout own) {
+        own.slots.forEach(slot -> slot.isOfLibrary = classNames.isOfLibrary(slot.field.getDeclaringClass()));
+      }
     }
     return known;
   }

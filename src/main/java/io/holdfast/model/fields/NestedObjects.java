@@ -41,7 +41,7 @@ final class NestedObjects {
     }
     for (Slot slot : layout.slots) {
       if (stored.contains(slot) || slot.isNamed || !layouts.warnings.lacks(slot)
-          || layouts.choice.isRebuilt() && !slot.isDependency) {
+          || layouts.choice.isRebuilt() && !slot.isDependency || slot.isTransient && slot.isOfLibrary) {
         continue;
       } else if (object == null) {
         warn(slot, "is not stored, and may be null or zero after this restore, because each constructor of "

@@ -55,6 +55,8 @@ final class ObjectLayout implements FieldLayout {
     final boolean isTransient;
     /** Such a field is stored unless it is as the factory has made it. */
     final boolean holdsAddresses;
+    /** A guess, which only decides about warnings. */
+    boolean isOfLibrary;
     private BiConsumer<Object, Object> ofRecord; // null until it is needed
 
     private Slot(Field field, String name, boolean isNamed, boolean isTransient) {

@@ -1,5 +1,7 @@
 package io.holdfast.model.fields;
 
+import static io.holdfast.model.reference.RemoteTypes.vendorOf;
+
 import io.holdfast.model.Formerly;
 import io.holdfast.model.reference.RemoteTypes;
 import java.io.IOException;
@@ -70,6 +72,11 @@ final class StoredClasses {
     return isOfApplication(type.getName()) && !isOfHoldfast(type);
   }
 
+  /** Whether a class has neither the package nor the jar of the application. */
+  boolean isOfLibrary(Class<?> type) {
+    return !isOfApplication(type.getName()) && type.getProtectionDomain() != root.getProtectionDomain();
+  }
+
   boolean isOfApplication(String name) {
     return vendorOf(name).equals(vendor);
   }
@@ -77,13 +84,6 @@ final class StoredClasses {
   static boolean isOfHoldfast(Class<?> type) {
     return type.getName().startsWith("io.holdfast.")
         && type.getProtectionDomain() == StoredClasses.class.getProtectionDomain();
-  }
-
-  /** Such as {@code com.example.}; empty for the unnamed package. */
-  private static String vendorOf(String className) {
-    int first = className.indexOf('.');
-    int second = className.indexOf('.', first + 1);
-    return className.substring(0, (second < 0 ? first : second) + 1);
   }
 
   // ---------------------------------------------------------------- by its stored name

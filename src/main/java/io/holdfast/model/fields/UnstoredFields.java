@@ -81,9 +81,10 @@ final class UnstoredFields {
     return !isEmpty && (mayChange || constructors.lacksArguments(owner)) ? doubt(slot, value, owner) : null;
   }
 
-  /** Naming a field in the deployment declares that it may start afresh. */
+  /** Naming a field declares that it may start afresh. A library fills its caches again when they are null. */
   private boolean matters(Slot slot) {
-    return !slot.isNamed && !(slot.isTransient && layouts.choice.isRebuilt()) && layouts.warnings.lacks(slot);
+    return !slot.isNamed && layouts.warnings.lacks(slot) && !(slot.isTransient && (layouts.choice.isRebuilt()
+        || slot.isOfLibrary && !Modifier.isFinal(slot.field.getModifiers())));
   }
 
   /** @param constructed null if the factory makes the field's object */

@@ -93,4 +93,14 @@ public final class RemoteTypes {
   public static boolean isOfJdk(Class<?> type) {
     return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
   }
+
+  /**
+   * The first two parts of a class's package, such as {@code com.example.}; empty for the unnamed package. They tell
+   * an application from its libraries, even in a fat jar.
+   */
+  public static String vendorOf(String className) {
+    int first = className.indexOf('.');
+    int second = className.indexOf('.', first + 1);
+    return className.substring(0, (second < 0 ? first : second) + 1);
+  }
 }

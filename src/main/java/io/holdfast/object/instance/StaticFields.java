@@ -1,5 +1,7 @@
 package io.holdfast.object.instance;
 
+import static io.holdfast.model.reference.RemoteTypes.vendorOf;
+
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Array;
@@ -53,13 +55,8 @@ final class StaticFields {
     return all.stream().filter(field -> !field.isSynthetic() && !field.getName().contains("$"));
   }
 
-  /** A fat jar hides where a class comes from, so the first two parts of the package decide. */
   private boolean isOfUser(Class<?> type) {
-    return !RemoteTypes.isOfJdk(type) && domainOf(type).equals(domainOf(root));
-  }
-
-  private static List<String> domainOf(Class<?> type) {
-    return Stream.of(type.getPackageName().split("\\.")).limit(2).toList();
+    return !RemoteTypes.isOfJdk(type) && vendorOf(type.getName()).equals(vendorOf(root.getName()));
   }
 
   private boolean canChange(Field field, Object owner, int depth) {

@@ -1,5 +1,7 @@
 package io.holdfast.object.reference;
 
+import static io.holdfast.model.reference.RemoteTypes.vendorOf;
+
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.PropertyChanges;
 import io.holdfast.model.reference.RemoteTypes;
@@ -56,7 +58,7 @@ final class ListenerSweep {
   /** @param roots the instance and its children */
   ListenerSweep(List<Object> roots, ListenerUsage code) {
     this.code = code;
-    roots.forEach(each -> ownPackages.add(vendorOf(each.getClass())));
+    roots.forEach(each -> ownPackages.add(vendorOf(each.getClass().getName())));
     roots.forEach(each -> meet(each, null, null));
     for (Found next = left.poll(); next != null && visits < MOST_VISITS; next = left.poll()) {
       try {
@@ -81,13 +83,6 @@ final class ListenerSweep {
     return visits;
   }
 
-  /** The first two parts of its package. A library's class may count the items of its collections. */
-  private static String vendorOf(Class<?> type) {
-    String name = type.getPackageName();
-    int end = name.indexOf('.', name.indexOf('.') + 1);
-    return end < 0 ? name : name.substring(0, end);
-  }
-
   private void meet(Object object, Object holder, Field field) {
     visits++;
     if (RemoteListener.hasEnded(object)) {
@@ -109,8 +104,9 @@ final class ListenerSweep {
     } else if (type.getName().equals("javax.swing.event.EventListenerList")) {
       cleanSwingList(object);
     } else if (!RemoteTypes.isOfJdk(type)) {
+      // A library's class may count the items of its collections.
       if (found.holder == null || isOwn.computeIfAbsent(type,
-          first -> ownPackages.contains(vendorOf(type)) && !Dependencies.include(type))) {
+          first -> ownPackages.contains(vendorOf(type.getName())) && !Dependencies.include(type))) {
         FIELDS.get(type).forEach(field -> meet(valueOf(field, object), object, field));
       }
     } else if (object instanceof Map<?, ?> map) {

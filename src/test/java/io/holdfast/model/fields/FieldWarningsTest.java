@@ -3,8 +3,11 @@ package io.holdfast.model.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multimap;
 import io.holdfast.model.fields.DurableFieldsTest.Box;
 import io.holdfast.model.fields.TransientFieldsTest.Table;
 import io.holdfast.value.DictValue;
@@ -131,6 +134,16 @@ class FieldWarningsTest {
       days.put(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
       shop.any = List.of(order, days, ImmutableSet.copyOf(DayOfWeek.values()));
     })).isEmpty();
+  }
+
+  @Test
+  void theCachesOfALibraryCauseNoWarning() {
+    Multimap<String, Integer> map = ArrayListMultimap.create();
+    map.put("a", 1);
+    map.asMap().keySet().size();
+    Consumer<Shop> calls = shop -> shop.any = List.of(map, ImmutableBiMap.of(1, 2, 3, 4, 5, 6, 9, 10, 17, 18));
+    assertThat(warnings(Shop::new, PLAIN, calls)).isEmpty();
+    assertThat(afterRestore(PLAIN, ValueJson.toText(DurableFieldsTest.stored(Shop::new, calls)))).isEmpty();
   }
 
   @Test
