@@ -1,10 +1,12 @@
 package io.holdfast.client;
 
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 
 /** Reads the settings that keep the behaviour of an earlier version, for a client that connects now. */
-final class EarlierRules {
+@ApiStatus.Internal
+public final class EarlierRules {
   private EarlierRules() {
   }
 
@@ -15,7 +17,16 @@ final class EarlierRules {
 
   /** Whether each proxy that its program asks for equals only itself. */
   static boolean comparesByIdentity() {
-    return isSet("proxies", "0.7", "let each proxy equal only itself");
+    return hasProxiesOf07();
+  }
+
+  /** Whether a proxy throws the superclass in place of a cancellation, or of a copy that cannot be logged. */
+  public static boolean throwsSuperclasses() {
+    return hasProxiesOf07();
+  }
+
+  private static boolean hasProxiesOf07() {
+    return isSet("proxies", "0.7", "let proxies compare and throw as in that version");
   }
 
   private static boolean isSet(String name, String version, String purpose) {

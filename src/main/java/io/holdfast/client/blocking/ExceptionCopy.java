@@ -1,5 +1,6 @@
 package io.holdfast.client.blocking;
 
+import io.holdfast.client.EarlierRules;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.call.ExceptionFields;
 import io.holdfast.value.DictValue;
@@ -62,7 +63,7 @@ record ExceptionCopy(Throwable made, List<String> missing) {
     } catch (LinkageError needsMissingClass) {
       missing.add("its fields");
     }
-    if (!canBeLogged(made)) {
+    if (!canBeLogged(made) && EarlierRules.throwsSuperclasses()) {
       missing.add(PRINTED);
     }
     if (!messageOf(made, failure).equals(failure.getMessage())) {
@@ -72,7 +73,7 @@ record ExceptionCopy(Throwable made, List<String> missing) {
   }
 
   /** Calls what loggers and wrapping exceptions call. A class may override these, and use a field that is not sent. */
-  private static boolean canBeLogged(Throwable made) {
+  static boolean canBeLogged(Throwable made) {
     try {
       made.toString();
       made.getLocalizedMessage();

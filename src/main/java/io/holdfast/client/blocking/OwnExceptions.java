@@ -1,5 +1,6 @@
 package io.holdfast.client.blocking;
 
+import io.holdfast.client.EarlierRules;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.reference.RemoteTypes;
@@ -13,6 +14,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,7 +64,8 @@ final class OwnExceptions {
         loss = loss == null ? "this program lacks its class" : loss;
         continue;
       } else if (type.isInstance(failure) || HoldfastException.class.isAssignableFrom(type)
-          || allowed.stream().noneMatch(each -> each.isAssignableFrom(type)) || looksCancelled(type, allowed)) {
+          || allowed.stream().noneMatch(each -> each.isAssignableFrom(type))
+          || looksCancelled(type, allowed, method)) {
         continue;
       }
       ExceptionCopy constructed = named == null ? null : ExceptionCopy.constructed(type, failure, throwsAll);
@@ -78,7 +81,7 @@ final class OwnExceptions {
         return failure;
       } else if (isTrue(best) || constructed != null) {
         warn(failure, type, loss);
-        return (isTrue(best) ? best : constructed).causedBy(failure);
+        return warnUnlessLoggable((isTrue(best) ? best : constructed).causedBy(failure));
       }
     }
     if (allowed.stream().anyMatch(each -> names.contains(each.getName()))) {
@@ -87,10 +90,12 @@ final class OwnExceptions {
     return failure;
   }
 
-  /** Futures and coroutines would take it for the end of the caller's own work, so the caller must ask for it. */
-  private boolean looksCancelled(Class<?> type, List<Class<?>> allowed) {
+  /** A future that fails with one counts as cancelled. A blocking caller can tell, since it has cancelled nothing. */
+  private boolean looksCancelled(Class<?> type, List<Class<?>> allowed, Method method) {
     return !throwsAll && CancellationException.class.isAssignableFrom(type)
-        && allowed.stream().noneMatch(CancellationException.class::isAssignableFrom);
+        && allowed.stream().noneMatch(CancellationException.class::isAssignableFrom)
+        && (method.getReturnType().isAssignableFrom(CompletableFuture.class) && method.getReturnType() != Object.class
+            || EarlierRules.throwsSuperclasses());
   }
 
   /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
@@ -132,6 +137,16 @@ final class OwnExceptions {
 
   private static boolean isTrue(ExceptionCopy copy) {
     return copy != null && copy.missing().isEmpty();
+  }
+
+  /** Released programs catch its class, so it is thrown all the same. */
+  private Throwable warnUnlessLoggable(Throwable copy) {
+    String type = copy.getClass().getName();
+    if (!ExceptionCopy.canBeLogged(copy) && warnings.size() < MOST && warnings.add(type)) {
+      log.warn("A shared object has thrown {}, and logging its copy fails, because a transient field is null there. "
+          + "Let its toString() accept that, or set HOLDFAST_PROXIES=0.7 to get the superclass instead", type);
+    }
+    return copy;
   }
 
   private void warn(Failed failure, Class<?> thrown, String loss) {

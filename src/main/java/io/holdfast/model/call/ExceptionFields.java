@@ -23,7 +23,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -31,7 +30,6 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -198,21 +196,7 @@ public final class ExceptionFields {
 
   /** Replaces null in the fields that are never sent, as far as their types have an empty value. */
   public void emptyWithheld(Throwable copy) {
-    for (Field field : withheld) {
-      try {
-        if (field.trySetAccessible() && field.get(copy) == null) {
-          field.set(copy, emptyOf(field.getType()));
-        }
-      } catch (IllegalAccessException closed) {
-        // The caller finds that the copy still lacks something.
-      }
-    }
-  }
-
-  private static Object emptyOf(Class<?> type) {
-    return type.isArray() ? Array.newInstance(type.getComponentType(), 0)
-        : Stream.of("", Optional.empty(), new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashMap<>())
-            .filter(type::isInstance).findFirst().orElse(null);
+    EmptyValues.fill(copy, withheld);
   }
 
   private boolean trySet(Throwable copy, Field field, Value value) {

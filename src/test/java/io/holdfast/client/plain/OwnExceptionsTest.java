@@ -3,6 +3,7 @@ package io.holdfast.client.plain;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
@@ -40,7 +41,9 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What arrives of an exception, at a blocking proxy and in {@code Failed}. */
@@ -290,13 +293,35 @@ class OwnExceptionsTest extends WithHost {
     void open() throws CancellationException;
   }
 
+  public static class Unloggable extends IllegalStateException {
+    private final transient Supplier<String> reason = () -> "late";
+
+    public Unloggable() {
+      super("no");
+    }
+
+    @Override
+    public String toString() {
+      return reason.get();
+    }
+  }
+
   @Test
-  void aCancellationArrivesAsSuchOnlyWhereItIsDeclaredOrTheProxyIsRemote() {
-    String name = share(FailingGateway.with(new CancellationException("no")));
-    assertThatThrownBy(objects.blocking().existing(Gateway.class, name)::open)
-        .isExactlyInstanceOf(IllegalStateException.class).hasMessage("no");
-    assertThatThrownBy(objects.blocking().existing(Errand.class, name)::open).isInstanceOf(CancellationException.class);
-    assertThatThrownBy(objects.blocking().remote(Gateway.class, name)::open).isInstanceOf(CancellationException.class);
+  void theSettingOfAnEarlierVersionReplacesACancellationAndACopyThatCannotBeLogged() {
+    String cancels = share(FailingGateway.with(new CancellationException("no")));
+    List<Gateway> gateways = Stream.of(cancels, share(FailingGateway.with(new Unloggable())))
+        .<Gateway>map(name -> objects.blocking().existing(Gateway.class, name)).toList();
+    Supplier<List<Class<?>>> thrown = () -> gateways.stream()
+        .<Class<?>>map(gateway -> catchThrowable(gateway::open).getClass()).toList();
+    assertThat(thrown.get()).containsExactly(CancellationException.class, Unloggable.class);
+    System.setProperty("holdfast.proxies", "0.7");
+    try {
+      assertThat(thrown.get()).containsExactly(IllegalStateException.class, IllegalStateException.class);
+      assertThatThrownBy(objects.blocking().existing(Errand.class, cancels)::open)
+          .isInstanceOf(CancellationException.class);
+    } finally {
+      System.clearProperty("holdfast.proxies");
+    }
   }
 
   @Test
