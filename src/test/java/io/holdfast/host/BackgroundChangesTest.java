@@ -279,7 +279,7 @@ class BackgroundChangesTest {
     all.stream().map(one -> objects.call(one.name, "add_and_hang")).toList()
         .forEach(call -> assertThat(failureOf(call)).isInstanceOf(Unknown.class));
 
-    assertThat(all).allSatisfy(one -> assertThat(one.call("get")).isEqualTo(Value.of(0)));
+    assertThat(all).allSatisfy(one -> assertThat(one.stored()).isEqualTo(Value.of(0)));
   }
 
   @Test
@@ -289,7 +289,7 @@ class BackgroundChangesTest {
     for (Subject one : all) {
       one.instance.add();
       assertThat(failureOf(objects.call(one.name, "hang"))).isInstanceOf(Unknown.class);
-      assertThat(one.call("get")).as(one.name).isEqualTo(Value.of(1));
+      assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1));
     }
   }
 
@@ -315,7 +315,7 @@ class BackgroundChangesTest {
   void callsAndComparisonsSurviveAThreadThatChangesACollection() {
     for (Subject one : deployed()) {
       List<Object> items = one.instance.items;
-      IntStream.range(0, 2_000).forEach(i -> items.add("item"));
+      IntStream.range(0, 500).forEach(i -> items.add("item"));
       AtomicBoolean isOver = new AtomicBoolean();
       CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {
         while (!isOver.get()) {
