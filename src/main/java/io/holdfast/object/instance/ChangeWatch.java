@@ -71,7 +71,7 @@ final class ChangeWatch extends IdleRounds.Member {
   private final Owner owner;
   private final boolean isOnLoop;
   private final AtomicBoolean isPlanned = new AtomicBoolean();
-  private volatile boolean isWriting;
+  private final AtomicBoolean isWriting = new AtomicBoolean(); // set lazily, to spare each call two fences
   private volatile boolean isStopped;
   private volatile boolean hasThreads; // it holds an executor, or another thread has changed it
   private volatile long activeMs = Long.MIN_VALUE;
@@ -128,12 +128,12 @@ final class ChangeWatch extends IdleRounds.Member {
 
   /** Runs a method that may change the state, and reads that state before the result counts. */
   Object write(MethodRun method, BooleanSupplier isAborted) {
-    isWriting = true;
+    isWriting.lazySet(true);
     Object result;
     try {
       result = method.run();
     } catch (BadArguments refused) { // the call ends without a look
-      isWriting = false;
+      isWriting.lazySet(false);
       activity.note();
       throw refused;
     } catch (Throwable thrown) {
@@ -161,9 +161,11 @@ final class ChangeWatch extends IdleRounds.Member {
       stop();
     } else {
       notes.tellWarnings(state);
-      isWriting = false;
+      isWriting.lazySet(false);
       lookedMs = host.clock().nowMs();
-      activeMs = lookedMs;
+      if (activeMs != lookedMs) {
+        activeMs = lookedMs;
+      }
       hasRead = false;
       racingSinceMs = Long.MAX_VALUE;
       planIfUnseen();
@@ -266,7 +268,7 @@ final class ChangeWatch extends IdleRounds.Member {
   // ---------------------------------------------------------------- comparing
 
   private void compare() {
-    if (isStopped || isWriting || isComparing) {
+    if (isStopped || isWriting.get() || isComparing) {
       return;
     }
     boolean followsRead = hasRead;
@@ -277,7 +279,7 @@ final class ChangeWatch extends IdleRounds.Member {
     }
     isComparing = true;
     activity.runUncounted(() -> {
-      Comparison found = isWriting || isStopped ? null : read();
+      Comparison found = isWriting.get() || isStopped ? null : read();
       host.run(() -> { // so it reaches the object before the result of the next call does
         isComparing = false;
         if (found != null) {
