@@ -155,8 +155,9 @@ class DurableObjectTest {
       call("raise", 1);
       restart();
       assertThat(call("raise", 1)).isEqualTo(Value.of(1001));
-      assertThat(log.messages()).containsExactly("'bob' does not store these fields, which come from its factory: "
-          + "calls, salary");
+      assertThat(log.messages()).satisfiesExactly(line -> assertThat(line)
+          .isEqualTo("'bob' does not store these fields, which come from its factory: calls, salary"),
+          line -> assertThat(line).startsWith("'bob': its field calls ").contains("afterRestore"));
     }
     assertThat(failureOf(objects.call("bob", "badge"))).isInstanceOf(NoSuchOperation.class);
     assertThat(await(objects.describe("bob")).entries()).containsAllEntriesOf(DictValue.of("deployed_as", "durable",
