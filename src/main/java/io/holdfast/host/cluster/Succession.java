@@ -44,8 +44,6 @@ final class Succession {
   private static final long LATE_INTRODUCTIONS_MS = 3_000;
   /** How long a former leader waits for the end of its objects before it sends calls to the next. */
   private static final long DISCARDING_MS = 1_000;
-  /** Before its first call, a leader has only instances to close, and all calls wait for that. */
-  private static final long EARLY_WIND_DOWN_MS = 1_000;
   /** How long a hand-over waits until the other nodes have the last answers of its objects. */
   private static final long LAST_ANSWERS_MS = 300;
   /** Each attempt to hand over pauses the calls. */
@@ -211,7 +209,7 @@ final class Succession {
   boolean yieldToBetter() {
     Optional<BetterLeader> better = leadership.keeping() == null || isHandingOver() || clock.nowMs() < yieldAgainMs
         ? Optional.empty() : betterLeader.get();
-    long limitMs = leadership.serving() == null ? EARLY_WIND_DOWN_MS : windDown.get().limitMs();
+    long limitMs = windDown.get().limitMs();
     better.ifPresent(next -> handOver(leadership.keeping(), limitMs, next::voter).onComplete(done -> clock.run(() -> {
       if (done.succeeded()) {
         logger.warn("this host has handed {} over to host {}, {}", whatIsLed(), VoterIds.hostOf(next.voter),
