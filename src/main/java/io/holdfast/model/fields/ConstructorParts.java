@@ -29,7 +29,7 @@ final class ConstructorParts {
   /** Those of them that a restore loses, unless they are elsewhere in the state. */
   private final List<Object> doubtful = new ArrayList<>(0);
   private final FieldLayouts layouts;
-  private final FactoryObjects made; // null if the object is a constant
+  private final FactoryObjects made;
   private final NestedConstructors constructors;
   private final StateMemory memory;
   private final MetObjects progress;
@@ -50,7 +50,7 @@ final class ConstructorParts {
       return false;
     } else if (own == null || own instanceof Scalar) {
       return true;
-    } else if (made != null && made.pathOf(value) != null
+    } else if (made.pathOf(value) != null
         || own instanceof Given && layouts.constants.ownName(value) != null) {
       return false;
     } else if (!(own instanceof Given)) {
@@ -125,7 +125,7 @@ final class ConstructorParts {
     } else if (!isAnonymous) {
       noteConstantsOfItems(value, slot.type);
       if (!constructors.isFunction(order) || layouts.constants.ownName(order) != null
-          || made != null && made.pathOf(order) != null) {
+          || made.pathOf(order) != null) {
         return false;
       }
     }

@@ -91,11 +91,26 @@ public final class DurableFields {
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
     try {
-      return new FieldReader(layouts, made, constructors, memory, this::haveSameData).readInstance(state);
+      return new FieldReader(layouts, made, constructors, memory).readInstance(state);
     } catch (StackOverflowError e) {
       throw new UnfitField("has stored objects that are nested too deep to be read in the present order of the fields; "
           + "declare the fields in their earlier order");
     }
+  }
+
+  /**
+   * Call it when the hook has run after a restore. That may have given keys the fields by which they are placed.
+   *
+   * @throws UnfitField as {@link #restore} does
+   */
+  public void hookHasRun() {
+    for (Keyed.Unfinished each : memory.awaitingHook) {
+      String warning = ((ItemsToFill) each.collection()).asItIs().finish();
+      if (warning != null) {
+        layouts.warnings.add(UnfitField.doubt(each.path(), warning).at(each.path()));
+      }
+    }
+    memory.awaitingHook.clear();
   }
 
   /**
@@ -105,20 +120,8 @@ public final class DurableFields {
    * @throws UnfitField if a copy would differ, or is too large
    */
   public DictValue changed() {
-    boolean isWhole = false;
-    while (!isWhole) {
-      try {
-        isWhole = write(memory, made, writer -> {
-          boolean isDone = writer.writeInstance();
-          objects = writer.objects();
-          return isDone;
-        });
-      } catch (UnfitField unfit) {
-        if (unfit.subject() == null) {
-          throw unfit;
-        }
-        layouts.warnings.add(unfit);
-      }
+    while (!write()) {
+      // The pass has learnt something, such as that an object is reachable twice.
     }
     if (last != null && Arrays.equals(last, 0, last.length, bytes.all, 0, bytes.length)) {
       return null;
@@ -127,36 +130,25 @@ public final class DurableFields {
     return EncodedEntries.dict(last, DEPTH_AROUND);
   }
 
-  private interface Pass {
-    boolean run(FieldWriter writer) throws IOException;
-  }
-
-  private boolean write(StateMemory ids, FactoryObjects ofFactory, Pass pass) {
+  /** Returns false if the JSON is of no use. */
+  private boolean write() {
     bytes.length = 0;
     try (JsonGenerator out = ValueJson.FACTORY.createGenerator(bytes, JsonEncoding.UTF8)) {
-      return pass.run(new FieldWriter(layouts, ofFactory, constructors, ids, out, objects));
+      FieldWriter writer = new FieldWriter(layouts, made, constructors, memory, out, objects);
+      boolean isWhole = writer.writeInstance();
+      objects = writer.objects();
+      return isWhole;
+    } catch (UnfitField unfit) {
+      if (unfit.subject() == null) {
+        throw unfit;
+      }
+      layouts.warnings.add(unfit);
+      return false;
     } catch (MalformedValue beyondLimits) {
       throw new UnfitField("has a value that cannot be stored: " + beyondLimits.getMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private boolean haveSameData(Object constant, Object copy) {
-    try {
-      return constant.getClass() == copy.getClass() && Arrays.equals(alone(constant), alone(copy));
-    } catch (UnfitField changedSince) {
-      return false;
-    }
-  }
-
-  private byte[] alone(Object object) {
-    StateMemory ids = new StateMemory();
-    boolean isWhole = false;
-    while (!isWhole) {
-      isWhole = write(ids, null, writer -> writer.writeTop(object, null));
-    }
-    return bytes.copy();
   }
 
   /** Stops a writer soon after the limit, however large the state is. */

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,14 +21,8 @@ import java.util.TreeSet;
  */
 @SuppressWarnings({"unchecked", "serial"}) // the items were read as its declared types
 final class EqualKeys {
-  /** Takes the place of a key, and equals nothing. */
-  private static final class StandIn {
-    final Object key;
-
-    StandIn(Object key) {
-      this.key = key;
-    }
-
+  /** Takes the place of a key, and equals nothing. Its order keeps a bucket of many equal keys quick. */
+  private record StandIn(Object key, int place) implements Comparable<StandIn> {
     @Override
     public boolean equals(Object other) {
       return this == other;
@@ -35,7 +30,16 @@ final class EqualKeys {
 
     @Override
     public int hashCode() {
-      return key.hashCode();
+      try {
+        return key.hashCode();
+      } catch (RuntimeException needsHook) {
+        return place;
+      }
+    }
+
+    @Override
+    public int compareTo(StandIn other) {
+      return Integer.compare(place, other.place);
     }
   }
 
@@ -57,14 +61,17 @@ final class EqualKeys {
     }
     boolean canChange = JdkContainers.comparatorOf(container) != null
         || keys.stream().anyMatch(key -> key != null && JdkScalars.of(key.getClass()) == null);
-    if (!canChange || distinct.size() < keys.size() || distinct.contains(null)) {
+    if (!canChange || distinct.size() < keys.size() && !(container instanceof PriorityQueue)
+        || distinct.contains(null)) {
       return false;
     } else if (container instanceof TreeSet<?> set) {
       fill((TreeSet<Object>) set, keys);
     } else if (container instanceof TreeMap<?, ?> map) {
       fill((TreeMap<Object, Object>) map, items);
     } else if (JdkAccess.IS_OPEN && (container instanceof HashMap || container instanceof HashSet)) {
-      return fillHashed(container, items);
+      fillHashed(container, items);
+    } else if (JdkAccess.IS_OPEN && container instanceof PriorityQueue<?> queue) {
+      JdkAccess.setHeap(queue, items.toArray());
     } else {
       return false;
     }
@@ -108,22 +115,18 @@ final class EqualKeys {
     });
   }
 
-  private static boolean fillHashed(Object container, List<Object> items) {
+  private static void fillHashed(Object container, List<Object> items) {
     Map<Object, Object> map = (Map<Object, Object>) (container instanceof HashSet<?> set ? JdkAccess.mapOf(set)
         : container);
     map.clear();
-    try {
-      for (int i = 0; i < items.size(); i++) {
-        if (container == map) {
-          map.put(new StandIn(items.get(i)), items.get(++i));
-        } else {
-          ((Set<Object>) container).add(new StandIn(items.get(i)));
-        }
+    for (int i = 0; i < items.size(); i++) {
+      StandIn key = new StandIn(items.get(i), i);
+      if (container == map) {
+        map.put(key, items.get(++i));
+      } else {
+        ((Set<Object>) container).add(key);
       }
-    } catch (RuntimeException hashCodeThrows) {
-      return false;
     }
     map.entrySet().forEach(entry -> JdkAccess.setKey(entry, ((StandIn) entry.getKey()).key));
-    return true;
   }
 }

@@ -53,10 +53,16 @@ final class FactoryObjects {
   private record Visit(Object object, String path, Home parent, String name, int depth) {
   }
 
+  /** A collection of addresses, which is a dependency until a call changes it. */
+  private record AddressList(String path, UnstoredFields.Start start) {
+  }
+
   final Home root;
   private final FieldLayouts layouts;
   private final Map<Object, String> paths = new IdentityHashMap<>(); // of what is never stored
   private final Map<String, Object> byPath = new HashMap<>();
+  private final Map<Object, AddressList> addressLists = new IdentityHashMap<>(2);
+  private final Set<Object> listedAddresses = Collections.newSetFromMap(new IdentityHashMap<>(2));
   private final Set<String> leftOut = new TreeSet<>();
 
   FactoryObjects(Object instance, FieldLayouts layouts) {
@@ -86,7 +92,7 @@ final class FactoryObjects {
     }
     if (visit.object != null && visit.path.length() <= LONGEST_PATH
         && !(layouts.of(visit.object.getClass()) instanceof Scalar)) {
-      if (visit.parent != null || !StoredAddresses.include(visit.object)) { // an item is data, like its key
+      if (visit.parent != null || !listedAddresses.contains(visit.object)) {
         paths.putIfAbsent(visit.object, visit.path);
       }
       byPath.put(visit.path, visit.object);
@@ -109,8 +115,11 @@ final class FactoryObjects {
         if (home != null && !slot.isNamed && (!slot.isStored || !slot.type.isPrimitive())) {
           home.starts.put(slot.name, UnstoredFields.startOf(slot, value, layouts));
         }
-        if (slot.holdsAddresses && value != null) { // an older state may refer to it as a dependency
+        if (slot.holdsAddresses && value != null && !StoredAddresses.include(value)) {
           byPath.put(path + slot.name, value);
+          addressLists.putIfAbsent(value,
+              new AddressList(path + slot.name, UnstoredFields.startOf(slot, value, layouts)));
+          listedAddresses.addAll(UnstoredFields.itemsOf(value));
         }
         (slot.isStored ? stored : unstored).accept(new Visit(value,
             path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1));
@@ -153,7 +162,8 @@ final class FactoryObjects {
 
   /** Where the factory has put this dependency or function; null if it has not. */
   String pathOf(Object object) {
-    return paths.get(object);
+    AddressList list = addressLists.isEmpty() ? null : addressLists.get(object);
+    return list != null && UnstoredFields.hasSameAddresses(list.start, object) ? list.path : paths.get(object);
   }
 
   /** Returns null if the factory has put nothing there. */

@@ -23,6 +23,7 @@ import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.OfArray;
 import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.Keyed.Unfinished;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.BytesValue;
@@ -35,6 +36,7 @@ import io.holdfast.value.Value;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -46,7 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -58,7 +59,6 @@ final class FieldReader {
   private final FieldLayouts layouts;
   private final FactoryObjects made;
   private final StateMemory memory;
-  private final BiPredicate<Object, Object> haveSameData;
   private final Map<Long, Home> homes = new HashMap<>(); // of the objects that have numbers
   private final Set<Long> begun = new HashSet<>();
   private final Deque<Runnable> deep = new ArrayDeque<>();
@@ -68,16 +68,11 @@ final class FieldReader {
   private final NestedObjects nested;
   private JavaType bound = ANY; // what the place admits that is being read
 
-  private record Unfinished(Keyed collection, List<String> path) {
-  }
-
-  FieldReader(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory,
-      BiPredicate<Object, Object> haveSameData) {
+  FieldReader(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory) {
     this.layouts = layouts;
     this.made = made;
     nested = new NestedObjects(layouts, constructors, path);
     this.memory = memory;
-    this.haveSameData = haveSameData;
   }
 
   /** Returns the stored fields that the classes do not have, each with its class. */
@@ -109,25 +104,28 @@ final class FieldReader {
     Set<Unfinished> troubled = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Unfinished each : keyed) {
       try {
-        if (each.collection.finish() != null) {
+        if (each.collection().finish() != null) {
           troubled.add(each);
         }
       } catch (UnfitField maybeTooEarly) {
-        if (each.collection instanceof Keyed.Table) { // it has lost items
-          throw maybeTooEarly.at(each.path);
+        if (each.collection() instanceof Keyed.Table) { // it has lost items
+          throw maybeTooEarly.at(each.path());
         }
         troubled.add(each);
       }
     }
     for (Unfinished each : keyed) {
       try {
-        boolean isDone = !troubled.contains(each) && (memory.stored.isEmpty() || isComplete(each.collection));
-        String warning = isDone ? null : each.collection.finish();
-        if (warning != null) {
-          layouts.warnings.add(UnfitField.doubt(each.path, warning).at(each.path));
+        boolean isDone = !troubled.contains(each) && (memory.stored.isEmpty() || isComplete(each.collection()));
+        String warning = isDone ? null : each.collection().finish();
+        if (layouts.choice.isRebuilt() && each.collection() instanceof ItemsToFill items
+            && items.mayNeedHook(layouts)) {
+          memory.awaitingHook.add(each);
+        } else if (warning != null) {
+          layouts.warnings.add(UnfitField.doubt(each.path(), warning).at(each.path()));
         }
       } catch (UnfitField unfit) {
-        throw unfit.at(each.path);
+        throw unfit.at(each.path());
       }
     }
   }
@@ -321,7 +319,20 @@ final class FieldReader {
     }
     Object constant = dict != null && dict.get(IS) instanceof StringValue name
         ? layouts.constants.find(name.value(), bound) : null;
-    return remember(stored, constant != null && haveSameData.test(constant, object) ? constant : object);
+    return remember(stored, constant == null ? object : constantOrCopy(constant, object, dict));
+  }
+
+  /** Hardly any code compares a collection by identity, and calls may have changed it. */
+  private Object constantOrCopy(Object constant, Object copy, DictValue stored) {
+    if (SameData.in(constant, copy, layouts)) {
+      return constant;
+    } else if (!(constant instanceof Collection || constant instanceof Map)) {
+      String name = ((StringValue) stored.get(IS)).value();
+      layouts.warnings.add(UnfitField.doubt(name, "held the constant " + name + ", whose data differs in this JVM. So "
+          + "it has a copy of the stored data, and == is false; give the constant the same data in each JVM, or "
+          + "compare with equals()").at(List.copyOf(path)));
+    }
+    return copy;
   }
 
   private FieldLayout usualFor(Value stored, JavaType declared) {
@@ -526,13 +537,13 @@ final class FieldReader {
       });
       if (layout.base != null) {
         fill(new ItemsToFill(object, layout, itemsOf(given, object, layout.itemTypes, admitted), values));
-      } else if (layout.tableKind != LibraryTables.Kind.NONE && layout.tableKind != LibraryTables.Kind.PART) {
+      } else if (layout.tableKind.isRebuilt()) {
         finishLater(new Keyed.Table(object, layout));
       }
     });
     if (home != null && object != ofFactory && !memory.deep.contains(idIn(stored))
         && !memory.unknown.containsKey(object) && fields.values().stream().noneMatch(FieldReader::hasReferences)
-        && haveSameData.test(ofFactory, object)) {
+        && SameData.in(ofFactory, object, layouts)) {
       home.object = ofFactory; // code may compare it with a constant
       return ofFactory;
     }

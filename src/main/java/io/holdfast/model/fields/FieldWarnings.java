@@ -6,8 +6,6 @@ import java.util.Set;
 
 /** Where a copy may differ from the instance. A right class may do the same, so these never refuse a call. */
 final class FieldWarnings {
-  /** For a writer whose output is not stored. */
-  static final FieldWarnings IGNORED = new FieldWarnings();
   private static final int MOST = 100;
 
   private final Set<Object> subjects = new HashSet<>();
@@ -15,7 +13,7 @@ final class FieldWarnings {
 
   /** Whether a warning about this field or class would be the first. */
   boolean lacks(Object subject) {
-    return this != IGNORED && subjects.size() < MOST && !subjects.contains(subject);
+    return subjects.size() < MOST && !subjects.contains(subject);
   }
 
   void add(UnfitField doubt) {

@@ -54,6 +54,8 @@ final class FieldWriter {
   static final JavaType ANY = TypeFactory.unknownType();
   /** From this depth on, an object is written at the top of the state. A linked list is as deep as it is long. */
   private static final int DEEP = 40;
+  /** The same for a record. That is later, because constructors and constants want their records whole. */
+  private static final int DEEP_RECORD = 80;
   static final int DEEPEST = 90;
   private static final String LEAVE_OUT = "; keep its data in another type. Or mark the field transient, or name it "
       + "in without(), if the factory supplies it";
@@ -67,14 +69,13 @@ final class FieldWriter {
   }
 
   private final FieldLayouts layouts;
-  private final FactoryObjects made; // null if the object is a constant
+  private final FactoryObjects made;
   private final NestedConstructors constructors;
   private final StateMemory memory;
   private final JsonGenerator out;
   private final MetObjects progress;
   private final ConstructorParts ofConstructors;
   private final UnstoredFields unstored;
-  private final FieldWarnings warnings;
   private final Map<Object, Long> ids = new IdentityHashMap<>(2);
   private final Map<Object, Map<String, Value>> unknown = new IdentityHashMap<>(2);
   private final Set<Long> unknownWritten = new HashSet<>();
@@ -97,22 +98,17 @@ final class FieldWriter {
     progress = new MetObjects(expectedObjects);
     ofConstructors = new ConstructorParts(layouts, made, constructors, memory, progress);
     unstored = new UnstoredFields(layouts, constructors);
-    warnings = made == null ? FieldWarnings.IGNORED : layouts.warnings;
   }
 
   /** Returns false if the JSON is of no use, because an object turned out to need a number after it was written. */
   boolean writeInstance() throws IOException {
     reserve(made.root);
-    return writeTop(made.root.object, made.root);
-  }
-
-  /** As above. The home is null for an object that is only compared with another. */
-  boolean writeTop(Object object, Home home) throws IOException {
+    Object object = made.root.object;
     FieldLayout layout = layouts.of(object.getClass());
     progress.put(object, Progress.WRITTEN);
     out.writeStartObject();
     writeId(object);
-    contents(object, layout, ANY, home, home == null ? Maker.READER : Maker.FACTORY);
+    contents(object, layout, ANY, made.root, Maker.FACTORY);
     if (!deep.isEmpty()) {
       out.writeArrayFieldStart(MORE);
       for (Object next = deep.poll(); next != null; next = deep.poll()) {
@@ -145,7 +141,8 @@ final class FieldWriter {
     if (home.layout instanceof ObjectLayout layout) {
       for (Slot slot : layout.slots) {
         Home child = home.children.get(slot.name);
-        if (child != null && child.object == slot.get(home.object)) {
+        if (child != null && child.object == slot.get(home.object) && !slot.isGivenUp
+            && !(slot.holdsAddresses && made.pathOf(child.object) != null)) {
           reserve(child);
         }
       }
@@ -190,13 +187,13 @@ final class FieldWriter {
   }
 
   private boolean isStoredAddress(Object object) {
-    return StoredAddresses.include(object) && (made == null || made.pathOf(object) == null);
+    return StoredAddresses.include(object) && made.pathOf(object) == null;
   }
 
   /** @param replaces whether a reader would take it for the contents of what the factory has put there */
   private void scalar(Object object, Scalar scalar, Class<?> wanted, boolean replaces) throws IOException {
     if (hashing != TableContext.NONE) {
-      hashing.checkScalar(object, warnings);
+      hashing.checkScalar(object, layouts.warnings);
     }
     Value value = scalar.write().apply(object);
     boolean isDeclared = wanted.isPrimitive() || wanted == scalar.type();
@@ -228,17 +225,17 @@ final class FieldWriter {
       reference(SAME, Value.of(idOf(object)));
       return true;
     }
-    String given = made == null ? null : made.pathOf(object);
+    String given = made.pathOf(object);
     String constant = given != null ? layouts.constants.ownName(object) : constantName(object);
     if (given != null || constant != null && !isCopied(object, layout)) {
       if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
-        hashing.check(warnings);
+        hashing.check(layouts.warnings);
       }
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
     } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null && constant == null
-        && !isMadeLast(object)) {
+        && !isMadeLast(object) && (!(object instanceof Record) || depth() > DEEP_RECORD)) {
       deep.add(new DeepObject(object, hashing));
       reference(SAME, Value.of(idOf(object)));
       return true;
@@ -502,7 +499,7 @@ final class FieldWriter {
 
   private void fields(Object object, ObjectLayout layout, Home home, Maker maker) throws IOException {
     TableContext outer = hashing;
-    outer.checkObject(layout, warnings);
+    outer.checkObject(layout, layouts.warnings);
     hashing = outer.inside(layout);
     if (!layout.wasWritten && layout.type != Object.class) {
       layout.wasWritten = true;
@@ -511,11 +508,12 @@ final class FieldWriter {
     Map<String, Value> kept = memory.unknown.isEmpty() ? null : memory.unknown.get(object);
     for (Slot slot : layout.slots) {
       try {
-        if (kept == null || slot.isStored || !kept.containsKey(slot.name)) {
+        if (!slot.isGivenUp && (kept == null || slot.isStored || !kept.containsKey(slot.name))) {
           field(object, layout, slot, home, kept);
         }
       } catch (UnfitField unfit) {
-        throw unfit.in(slot.name);
+        throw (slot.holdsAddresses && unfit.subject() == null ? giveUp(slot, unfit) : unfit)
+            .in(slot.name);
       }
     }
     if (layout.base != null) {
@@ -531,6 +529,12 @@ final class FieldWriter {
     hashing = outer;
   }
 
+  /** Released programs may keep such a field beside their sockets, so it never fails a call. */
+  private static UnfitField giveUp(Slot slot, UnfitField unfit) {
+    slot.isGivenUp = true;
+    return UnfitField.doubt(slot, "has addresses that are not stored, because " + unfit.getMessage());
+  }
+
   private void field(Object owner, ObjectLayout layout, Slot slot, Home home, Map<String, Value> kept)
       throws IOException {
     Object value = slot.get(owner);
@@ -539,7 +543,7 @@ final class FieldWriter {
     if (!hasProxies && (home != null ? comesFromFactory(value, isScalar, home, slot)
         : (!slot.isStored || !isScalar && !isStoredAddress(value))
             && ofConstructors.supplies(owner, layout, slot, value))) {
-      UnfitField doubt = made == null || value == null || slot.holdsAddresses ? null
+      UnfitField doubt = value == null || slot.holdsAddresses ? null
           : home != null ? unstored.doubtOfFactory(slot, value, home.starts.get(slot.name))
           : unstored.doubtOfConstructor(layout, slot, value);
       if (doubt != null) {
@@ -571,7 +575,7 @@ final class FieldWriter {
   /** Whether the field is not stored, holds a dependency, or still has the function or address of the factory. */
   private boolean comesFromFactory(Object value, boolean isScalar, Home home, Slot slot) {
     if (slot.holdsAddresses) {
-      return UnstoredFields.hasSameAddresses(home.starts.get(slot.name), value) && !memory.ids.containsKey(value)
+      return UnstoredFields.hasSameAddresses(home.starts.get(slot.name), value)
           || value instanceof SocketAddress && !StoredAddresses.include(value);
     }
     return !slot.isStored || !isScalar && (home.given.get(slot.name) == value

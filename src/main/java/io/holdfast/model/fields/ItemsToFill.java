@@ -2,7 +2,9 @@ package io.holdfast.model.fields;
 
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +61,24 @@ record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, 
       }
     }
     return true;
+  }
+
+  /** Whether its keys have transient fields, by which a hook may change their places. */
+  boolean mayNeedHook(FieldLayouts layouts) {
+    return subclass == null && !items.isEmpty() && items.get(0) != null
+        && layouts.of(items.get(0).getClass()) instanceof ObjectLayout key
+        && key.slots.stream().anyMatch(slot -> slot.isTransient || slot.isNamed);
+  }
+
+  /** Returns the same container with the items that it has now. */
+  ItemsToFill asItIs() {
+    List<Object> present = new ArrayList<>();
+    if (container instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> Collections.addAll(present, key, value));
+    } else {
+      present.addAll((Collection<?>) container);
+    }
+    return new ItemsToFill(container, null, present, fields);
   }
 
   /** Returns whether it has all items afterwards. */

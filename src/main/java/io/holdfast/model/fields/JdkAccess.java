@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * What an exact copy needs and the JDK has no API for. Every public way to make a record, or to fill a {@code
@@ -84,11 +86,16 @@ final class JdkAccess {
     return (owner, value) -> run(() -> setter.invoke(owner, value));
   }
 
+  static UnaryOperator<Object> getterOf(Field field) {
+    MethodHandle getter = run(() -> OPEN.lookup.unreflectGetter(field));
+    return owner -> run(() -> getter.invoke(owner));
+  }
+
   /** Gives an immutable set or map the table of another one of its class. */
   static void copyFields(Object from, Object to) {
     for (Field field : from.getClass().getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers())) {
-        setterOf(field).accept(to, run(() -> OPEN.lookup.unreflectGetter(field).invoke(from)));
+        setterOf(field).accept(to, getterOf(field).apply(from));
       }
     }
   }
@@ -104,6 +111,12 @@ final class JdkAccess {
 
   static void setKey(Map.Entry<?, ?> ofHashMap, Object key) {
     run(() -> OPEN.setKey.invoke(ofHashMap, key));
+  }
+
+  /** The items must be in the order in which such a queue has listed them. */
+  static void setHeap(PriorityQueue<?> queue, Object[] items) {
+    run(() -> OPEN.lookup.findSetter(PriorityQueue.class, "queue", Object[].class).invoke(queue, items));
+    run(() -> OPEN.lookup.findSetter(PriorityQueue.class, "size", int.class).invoke(queue, items.length));
   }
 
   static boolean isInitialized(Class<?> type) {

@@ -93,7 +93,7 @@ final class JdkContainers {
         Collections.singletonList(1));
     frozen("Collections.singleton", ArrayList::new, one -> Collections.singleton(((List<?>) one).get(0)),
         Collections.singleton(1));
-    frozen("Collections.singletonMap", HashMap::new, one -> ((Map<?, ?>) one).entrySet().stream()
+    frozen("Collections.singletonMap", IdentityHashMap::new, one -> ((Map<?, ?>) one).entrySet().stream()
         .map(only -> Collections.singletonMap(only.getKey(), only.getValue())).findAny().orElseThrow(),
         Collections.singletonMap(1, 1));
   }

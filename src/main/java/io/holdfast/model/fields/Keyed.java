@@ -18,6 +18,10 @@ sealed interface Keyed permits ItemsToFill, Keyed.Frozen, Keyed.Table {
   /** Whether it has all its items, and finds them. */
   boolean isComplete();
 
+  /** @param path where it is in the state */
+  record Unfinished(Keyed collection, List<String> path) {
+  }
+
   /**
    * An immutable set or map of the JDK. Others refer to it before its keys are complete, so it gets its table later.
    *
@@ -50,8 +54,8 @@ sealed interface Keyed permits ItemsToFill, Keyed.Frozen, Keyed.Table {
           JdkAccess.copyFields(layout.freeze().apply(draft.container()), frozen);
           return null;
         }
-      } catch (IllegalArgumentException | NullPointerException equalOrNull) {
-        // as below
+      } catch (RuntimeException equalOrNull) {
+        // Its message might quote a key.
       }
       throw new UnfitField("cannot take all stored items: some of them are equal or null; give the collection its "
           + "earlier class, and its keys their earlier equals()");

@@ -29,6 +29,11 @@ final class LibraryTables {
   private static final String LINKED_MULTIMAP = GUAVA + "LinkedHashMultimap";
   private static final Pattern OF_PRIMITIVES =
       Pattern.compile("org\\.eclipse\\.collections\\.impl\\.map\\.mutable\\.primitive\\.Object[A-Za-z]+HashMap");
+  /** The code of any other class might do more than place a key, such as count it or let it expire later. */
+  private static final Pattern KNOWN = Pattern.compile("(com\\.google\\.common\\.collect|org\\.apache\\.commons"
+      + "\\.collections4?|org\\.eclipse\\.collections|it\\.unimi\\.dsi\\.fastutil|gnu\\.trove)\\..*");
+  private static final Set<String> USED_METHODS = Set.of("clear", "put", "add", "iterator", "stream", "spliterator",
+      "size", "entrySet", "contains", "containsKey", "containsValue");
   /** A multiset may count one item a billion times. */
   private static final int MOST_ITEMS = 1 << 20;
   /** Enough to notice a table that hashes texts by identity. A set that searches an array makes each lookup slow. */
@@ -38,7 +43,7 @@ final class LibraryTables {
   enum Kind {
     /** It has none that is known. */
     NONE,
-    /** It has one, and no way to. */
+    /** It seems to have one, and no way to that is known to be harmless. A restore leaves it alone. */
     FIXED,
     /** It is cleared, and gets its items again. */
     MUTABLE,
@@ -47,7 +52,11 @@ final class LibraryTables {
     /** Eclipse's map from objects to primitives, which is no {@code Map}. It has a method for that. */
     REHASHING,
     /** The collection around it does that. */
-    PART
+    PART;
+
+    boolean isRebuilt() {
+      return this == MUTABLE || this == IMMUTABLE || this == REHASHING;
+    }
   }
 
   private LibraryTables() {
@@ -69,7 +78,10 @@ final class LibraryTables {
     }
     boolean canChange = overrides(type, "clear") && overrides(type, isMap ? "put" : "add") && slots.stream()
         .anyMatch(slot -> slot.field.getType() == int.class && !Modifier.isFinal(slot.field.getModifiers()));
-    return canChange ? Kind.MUTABLE : hasArray ? Kind.FIXED : Kind.NONE;
+    boolean isKnown = Stream.of(type.getMethods()).filter(method -> USED_METHODS.contains(method.getName()))
+        .map(Method::getDeclaringClass)
+        .allMatch(owner -> RemoteTypes.isOfJdk(owner) || KNOWN.matcher(owner.getName()).matches());
+    return canChange && isKnown ? Kind.MUTABLE : hasArray ? Kind.FIXED : Kind.NONE;
   }
 
   private static boolean overrides(Class<?> type, String name) {

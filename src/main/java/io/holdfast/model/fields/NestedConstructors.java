@@ -48,6 +48,7 @@ final class NestedConstructors {
   private final FieldLayouts layouts;
   private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();
   private final Set<Object> standIns = Collections.newSetFromMap(new IdentityHashMap<>(2));
+  private final Map<ObjectLayout, Boolean> mayConfuse = new HashMap<>();
   private final Map<ObjectLayout, List<Class<?>>> madeUp = new HashMap<>();
 
   NestedConstructors(FieldLayouts layouts) {
@@ -108,7 +109,15 @@ final class NestedConstructors {
 
   /** Whether the first constructor that a restore tries gets something made up in place of data. Runs none. */
   boolean lacksArguments(ObjectLayout layout) {
-    return madeUp(layout).stream().anyMatch(type -> !Dependencies.include(type));
+    return madeUp(layout).stream().anyMatch(type -> !Dependencies.include(type))
+        || mayConfuse.computeIfAbsent(layout, NestedConstructors::hasNamelessTwins);
+  }
+
+  /** A class that was compiled without {@code -parameters} gets its fields of one type in the order of declaration. */
+  private static boolean hasNamelessTwins(ObjectLayout layout) {
+    return constructorsOf(layout).stream().limit(1).flatMap(constructor -> Stream.of(constructor.getParameters()))
+        .anyMatch(parameter -> !parameter.isNamePresent() && layout.slots.stream()
+            .filter(slot -> slot.isStored && slot.field.getType() == parameter.getType()).count() > 1);
   }
 
   /** Whether that constructor gets the object's own values for all its parameters. */

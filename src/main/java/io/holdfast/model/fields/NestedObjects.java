@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Makes the objects that calls have created, for one reader, and warns where a constructor may get a field wrong. */
 final class NestedObjects {
@@ -62,22 +63,37 @@ final class NestedObjects {
   }
 
   /**
-   * Gives a record its components. Its constructor runs only if one is new or null, to supply a default for that one.
+   * Gives a record its components. Its constructor runs only where it may supply a default for one that is new or
+   * null, or the canonical object for an immutable one. It changes no data, and refuses none.
    *
    * @param stored for each component; null if it is new
    */
   void fillRecord(Object record, ObjectLayout layout, Object[] components, List<Value> stored) {
     boolean lacksSome = stored.stream().anyMatch(value -> value == null || value == Value.none());
-    Object defaults = lacksSome ? NestedConstructors.record(layout, components) : null;
+    Object defaults = lacksSome || mayIntern(components) ? NestedConstructors.record(layout, components) : null;
     for (int i = 0; i < components.length; i++) {
       Slot slot = layout.slots.get(i);
       boolean isLacking = stored.get(i) == null || components[i] == null;
-      slot.set(record, isLacking && defaults != null ? slot.get(defaults) : components[i]);
+      Object its = defaults == null ? components[i] : slot.get(defaults);
+      boolean isTaken = isLacking || its != components[i] && its != null && isImmutable(components[i])
+          && SameData.in(its, components[i], layouts);
+      slot.set(record, isTaken ? its : components[i]);
       if (stored.get(i) == null && slot.isStored && defaults == null) {
         warn(slot, "is new, and stays null or zero, because the constructor of " + layout.name() + " throws; let it "
             + "accept the stored components");
       }
     }
+  }
+
+  /** A constructor could change any other object of the user. */
+  private boolean mayIntern(Object[] components) {
+    List<Object> own = Stream.of(components)
+        .filter(each -> each != null && layouts.of(each.getClass()) instanceof ObjectLayout).toList();
+    return !own.isEmpty() && own.stream().allMatch(this::isImmutable);
+  }
+
+  private boolean isImmutable(Object object) {
+    return layouts.of(object.getClass()) instanceof ObjectLayout layout && layout.looksImmutable();
   }
 
   /** The only way to make a record without {@link JdkAccess}. */

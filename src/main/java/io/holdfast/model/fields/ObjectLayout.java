@@ -9,6 +9,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.AbstractMap.SimpleEntry;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,11 +21,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A class whose fields can be read: the user's own, or a library's. It may extend a collection of the JDK. */
 final class ObjectLayout implements FieldLayout {
   private static final Set<String> SERIAL_METHODS = Set.of("writeObject", "writeReplace", "readObject");
+  /** Libraries extend these for the nodes of their tables. Their two fields are fixed by their serial form. */
+  private static final Set<Class<?>> ENTRIES = Set.of(SimpleEntry.class, SimpleImmutableEntry.class);
 
   final Class<?> type;
   /** Those of superclasses first. */
@@ -34,6 +39,8 @@ final class ObjectLayout implements FieldLayout {
   final JavaType itemTypes;
   final LibraryTables.Kind tableKind;
   final boolean keepsHashCodes;
+  /** The field in which a collection of a library counts its items; null for none. */
+  final Slot size;
   final boolean hashesByIdentity;
   final boolean isAnonymous;
   boolean wasWritten;
@@ -57,11 +64,14 @@ final class ObjectLayout implements FieldLayout {
     final boolean holdsAddresses;
     /** A guess, which only decides about warnings. */
     boolean isOfLibrary;
-    private BiConsumer<Object, Object> ofRecord; // null until it is needed
+    /** Whether its addresses could not be stored, and are left out with a warning. */
+    boolean isGivenUp;
+    private final UnaryOperator<Object> closed; // null unless it is a field of the JDK
+    private BiConsumer<Object, Object> setter; // null until reflection will not do
 
     private Slot(Field field, String name, boolean isNamed, boolean isTransient) {
       this.field = field;
-      field.setAccessible(true);
+      closed = field.trySetAccessible() ? null : JdkAccess.getterOf(field);
       this.name = name;
       key = new SerializedString(name.startsWith("$") ? "$" + name : name);
       type = TypeFactory.defaultInstance().constructType(field.getGenericType());
@@ -75,7 +85,7 @@ final class ObjectLayout implements FieldLayout {
 
     Object get(Object owner) {
       try {
-        return field.get(owner);
+        return closed == null ? field.get(owner) : closed.apply(owner);
       } catch (IllegalAccessException e) {
         throw new IllegalStateException(e);
       }
@@ -83,9 +93,9 @@ final class ObjectLayout implements FieldLayout {
 
     void set(Object owner, Object value) {
       try {
-        if (owner instanceof Record) {
-          ofRecord = ofRecord != null ? ofRecord : JdkAccess.setterOf(field);
-          ofRecord.accept(owner, value);
+        if (owner instanceof Record || closed != null) {
+          setter = setter != null ? setter : JdkAccess.setterOf(field);
+          setter.accept(owner, value);
         } else {
           field.set(owner, value);
         }
@@ -110,6 +120,8 @@ final class ObjectLayout implements FieldLayout {
         : field.getDeclaringClass().getSimpleName() + "." + field.getName(),
         isNamed.test(field), Modifier.isTransient(field.getModifiers()) && !writesItself)));
     tableKind = base != null || type.isRecord() ? LibraryTables.Kind.NONE : LibraryTables.kindOf(type, slots);
+    size = slots.stream().filter(slot -> slot.field.getType() == int.class && slot.name.matches("size|totalSize"))
+        .findFirst().orElse(null);
     keepsHashCodes = TableContext.seemsToKeepCodes(this);
     hashesByIdentity = Stream.of(type.getMethods())
         .anyMatch(method -> method.getName().equals("hashCode") && method.getDeclaringClass() == Object.class);
@@ -124,10 +136,13 @@ final class ObjectLayout implements FieldLayout {
       lineage.addFirst(ofJdk);
     }
     Items base = JdkContainers.of(ofJdk);
-    if (base == null && !hasNoData(ofJdk)) {
+    boolean isOpen = fieldsOf(lineage).allMatch(Field::trySetAccessible);
+    if (JdkAccess.IS_OPEN && ENTRIES.contains(ofJdk)) {
+      lineage.addFirst(ofJdk);
+    } else if (base == null && !hasNoData(ofJdk)) {
       return new Refused(type.getName(), "which extends " + ofJdk.getName() + ", whose fields are closed");
     }
-    return fieldsOf(lineage).allMatch(Field::trySetAccessible) ? new ObjectLayout(type, lineage, base, isNamed)
+    return isOpen ? new ObjectLayout(type, lineage, base, isNamed)
         : new Refused(type.getName(), "whose module does not open its package");
   }
 

@@ -2,10 +2,12 @@ package io.holdfast.model.fields;
 
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,5 +26,7 @@ final class StateMemory {
   final Set<Long> deep = new HashSet<>();
   /** The functions that were found to be those of their owners' constructors. Looking is slow. */
   Map<Object, Boolean> ofConstructors = new IdentityHashMap<>(2);
+  /** The collections whose keys may get their hash codes or their order only from the hook after a restore. */
+  final List<Keyed.Unfinished> awaitingHook = new ArrayList<>(0);
   long lastId;
 }

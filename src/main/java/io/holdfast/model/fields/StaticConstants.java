@@ -85,7 +85,8 @@ final class StaticConstants {
     Class<?> holder = classes.find(name.substring(0, dot), Object.class);
     return holder == null ? null : FIELDS.get(holder).stream()
         .filter(field -> field.getName().equals(name.substring(dot + 1)) && mayRead(field, bound.getRawClass()))
-        .map(StaticConstants::valueOf).filter(bound.getRawClass()::isInstance).findAny().orElse(null);
+        .map(StaticConstants::valueOf)
+        .filter(value -> bound.getRawClass().isInstance(value) || value instanceof Object[]).findAny().orElse(null);
   }
 
   /** Reading a field initializes its class, and an imported state must not choose just any. */

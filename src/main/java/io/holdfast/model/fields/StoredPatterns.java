@@ -14,6 +14,8 @@ import java.util.regex.PatternSyntaxException;
  */
 final class StoredPatterns {
   private static final String GROUP = "(?";
+  /** A text that clears a flag may have been compiled with it. */
+  private static final Pattern CLEARS = Pattern.compile("\\(\\?[a-zA-Z]*-");
 
   private StoredPatterns() {
   }
@@ -31,7 +33,8 @@ final class StoredPatterns {
     List<Value> parts = ((ListValue) stored).items();
     String text = ((StringValue) parts.get(0)).value();
     int flags = (int) ((IntValue) parts.get(1)).value();
-    boolean isExact = parts.size() > 2 || (flags & Pattern.LITERAL) != 0 || !text.contains(GROUP);
+    boolean isExact = parts.size() > 2 || (flags & Pattern.LITERAL) != 0 || !text.contains(GROUP)
+        || CLEARS.matcher(text).find();
     return Pattern.compile(text, isExact ? flags : flags & ~setBy(text));
   }
 

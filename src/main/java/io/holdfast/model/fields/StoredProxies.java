@@ -44,10 +44,9 @@ final class StoredProxies {
   private StoredProxies() {
   }
 
-  /** @param made null if the object is in a constant */
   static boolean include(Object object, FactoryObjects made) {
     ReferenceHandler proxy = ReferenceHandler.behind(object);
-    return proxy != null && proxy.storedType() != null && (made == null || made.pathOf(object) == null);
+    return proxy != null && proxy.storedType() != null && made.pathOf(object) == null;
   }
 
   /** Whether a field is stored for the proxies in it. The declaration of a built-in type would leave it out. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Notices that a field which is not stored holds data, and would be different after a restore. */
 final class UnstoredFields {
-  static final String MADE_UP = ", with an empty collection or null in place of each argument that can change";
+  static final String MADE_UP = " from guessed arguments, such as an empty collection or null";
   static final String REBUILD = "; rebuild it in the hook afterRestore()";
 
   private final FieldLayouts layouts;
@@ -48,7 +48,7 @@ final class UnstoredFields {
         .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toList() : itemsOf(value).stream().toList();
   }
 
-  private static Collection<?> itemsOf(Object value) {
+  static Collection<?> itemsOf(Object value) {
     return value instanceof Map<?, ?> map ? map.values() : value instanceof Collection<?> all ? all
         : value instanceof Object[] array ? Arrays.asList(array) : List.of();
   }
@@ -57,7 +57,9 @@ final class UnstoredFields {
   private static Object summaryOf(Object value, FieldLayouts layouts) {
     FieldLayout layout = value == null ? null : layouts.of(value.getClass());
     return layout instanceof Scalar ? value : layout instanceof Items ? (Object) itemsOf(value).size()
-        : layout instanceof Holding && value instanceof Number number ? (Object) number.doubleValue() : null;
+        : layout instanceof Holding && value instanceof Number number ? (Object) number.doubleValue()
+        : layout instanceof Holding && value instanceof CharSequence text ? (Object) text.length()
+        : layout instanceof ObjectLayout own && own.size != null ? own.size.get(value) : null;
   }
 
   /** For a field of an object that the factory has made. Returns a warning, or null. */
@@ -65,8 +67,12 @@ final class UnstoredFields {
     if (start == null || start.summary == null && value == start.value || !matters(slot)) {
       return null;
     }
-    Object summary = summaryOf(value, layouts);
-    return summary != null && summary.equals(start.summary) ? null : doubt(slot, value, null);
+    try {
+      Object summary = summaryOf(value, layouts);
+      return summary != null && summary.equals(start.summary) ? null : doubt(slot, value, null);
+    } catch (LinkageError namesAbsentLibrary) {
+      return null; // such a class is a client, and no data
+    }
   }
 
   /** For a field of an object that a call has made. A constructor repeats what it does with real arguments. */

@@ -54,6 +54,11 @@ final class FieldState extends InstanceState {
   }
 
   @Override
+  void hooksHaveRun() {
+    fields.hookHasRun();
+  }
+
+  @Override
   DictValue changed() {
     try {
       return fields.changed();

@@ -56,6 +56,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
    */
   abstract DictValue take(long version, DictValue stored);
 
+  /** The hooks may have changed what the state does not have. */
+  void hooksHaveRun() {
+  }
+
   /** Returns null if the state is the last one. Throws {@link HoldfastException} if it cannot be stored. */
   abstract DictValue changed();
 

@@ -187,9 +187,12 @@ public final class Recipe implements Cloneable {
   }
 
   /** Runs the {@code afterRestore} hooks on an instance that has its state. Throws {@link Failed} if one fails. */
-  public void runHooks(Object instance) {
+  void runHooks(Object instance, InstanceState state) {
     try {
       hooks.forEach(hook -> hook.runOn(instance));
+      if (state != null) {
+        state.hooksHaveRun();
+      }
     } catch (Exception | Error e) {
       throw thrownBy("afterRestore hook", e);
     }

@@ -210,7 +210,7 @@ public final class StandingInstance extends DescribedInstance {
     own.instance = recipe.newInstance();
     InstanceState state = recipe.stateOf(own.instance);
     if (state == null) {
-      recipe.runHooks(own.instance);
+      recipe.runHooks(own.instance, state);
       return new Made(null, null, false);
     } else if (own.deployed.rules.isReentrant()) {
       throw new BadArguments(CallRules.NOT_WITH_STATE);
@@ -218,7 +218,7 @@ public final class StandingInstance extends DescribedInstance {
     state.scope = own.references.scopeOfState();
     DictValue restored =
         state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state()));
-    recipe.runHooks(own.instance);
+    recipe.runHooks(own.instance, state);
     DictValue hooked = recipe.hasHooks() ? state.compare() : null;
     state.review();
     return new Made(state, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(own.instance.getClass()));

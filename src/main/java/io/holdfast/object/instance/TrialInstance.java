@@ -40,7 +40,7 @@ public final class TrialInstance implements AutoCloseable {
   }
 
   public void runHooks() {
-    recipe.runHooks(instance);
+    recipe.runHooks(instance, state);
     if (recipe.hasHooks()) {
       store();
     }

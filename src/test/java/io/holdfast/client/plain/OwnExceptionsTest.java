@@ -296,7 +296,7 @@ class OwnExceptionsTest extends WithHost {
   public static class Unloggable extends IllegalStateException {
     private final transient Supplier<String> reason = () -> "late";
 
-    public Unloggable() {
+    Unloggable() {
       super("no");
     }
 

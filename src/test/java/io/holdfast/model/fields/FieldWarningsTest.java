@@ -16,14 +16,18 @@ import io.vertx.core.http.Cookie;
 import java.text.NumberFormat;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TimerTask;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -168,6 +172,66 @@ class FieldWarningsTest {
         index -> assertThat(index).startsWith("its field lists[].index is not stored").contains("afterRestore()"),
         total -> assertThat(total).startsWith("its field lists[].total is new").contains("afterRestore()"));
     assertThat(afterRestore(WITH_HOOK, withoutTotal)).isEmpty();
+  }
+
+  static final class Job implements Comparable<Job> {
+    String name;
+    transient String rank;
+
+    @Override
+    public int compareTo(Job other) {
+      return rank.compareTo(other.rank);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Job that && compareTo(that) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+      return rank.hashCode();
+    }
+  }
+
+  static final class Jobs {
+    final List<Collection<Job>> all = List.of(new HashSet<>(), new TreeSet<>(), new PriorityQueue<>());
+
+    Job add(String name) {
+      Job job = new Job();
+      job.name = name;
+      job.rank = name;
+      all.forEach(jobs -> jobs.add(job));
+      return job;
+    }
+  }
+
+  @Test
+  void keysThatNeedTheHookArePlacedWhenItHasRun() {
+    DictValue state = DurableFieldsTest.stored(Jobs::new, jobs -> List.of("b", "c", "a").forEach(jobs::add));
+    Jobs copy = new Jobs();
+    DurableFields fields = new DurableFields(copy, WITH_HOOK);
+    fields.restore(state);
+    copy.all.get(0).forEach(job -> job.rank = job.name);
+    fields.hookHasRun();
+    assertThat(copy.all).allMatch(jobs -> jobs.size() == 3 && jobs.contains(new Jobs().add("a")));
+    assertThat(fields.warnings()).isEmpty();
+
+    DurableFields withoutHook = new DurableFields(new Jobs(), PLAIN);
+    withoutHook.restore(state);
+    assertThat(withoutHook.warnings()).singleElement().asString().startsWith("its field all[] has keys that");
+  }
+
+  static final class Offer {
+    static final Offer NONE = new Offer();
+    long price;
+  }
+
+  @Test
+  void aConstantThatComesBackAsACopyIsNamed() {
+    assertThat(afterRestore(PLAIN, ValueJson.toText(DurableFieldsTest.stored(Shop::new, shop -> shop.any = Offer.NONE))
+        .replace("\"price\":0", "\"price\":1"))).singleElement().asString()
+        .startsWith("its field any held the constant " + Offer.class.getName() + ".NONE");
   }
 
   static final class Invoice {

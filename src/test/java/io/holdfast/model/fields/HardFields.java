@@ -16,13 +16,17 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.DayOfWeek;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +35,8 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,7 +84,8 @@ final class HardFields {
   }
 
   static Stream<Case<?>> all() {
-    return Stream.of(tables(), hooksOfCollections(), records(), keys(), constants(), addresses(), patterns())
+    return Stream.of(tables(), hooksOfCollections(), records(), keys(), constants(), addresses(), patterns(),
+        leftAlone())
         .flatMap(cases -> cases);
   }
 
@@ -298,10 +305,22 @@ final class HardFields {
 
   // ---------------------------------------------------------------- what has an identity, or comes from the factory
 
+  static final class Plan {
+    static final Plan BASIC = new Plan();
+    final Set<String> features = Set.of("a", "b", "c", "d", "e", "f", "g");
+    final Map<Currency, Long> prices = new HashMap<>();
+    final Set<Currency> currencies = ImmutableSet.copyOf(MONEY);
+
+    Plan() {
+      MONEY.forEach(each -> prices.put(each, 1L));
+    }
+  }
+
   private static Stream<Case<?>> constants() {
     return Stream.of(
         new Case<>("a constant from the factory", () -> new Taxi(Drivers.NOBODY), taxi -> { },
             taxi -> assertThat(taxi.isFree()).isTrue(), true),
+        value("a constant with hash tables", () -> Plan.BASIC, (copy, original) -> assertThat(copy).isSameAs(original)),
         new Case<>("a constant from a call", () -> new Taxi(null), Taxi::release,
             taxi -> assertThat(taxi.isFree()).isTrue(), false),
         new Case<>("constants behind methods", () -> new Taxi(null), Taxi::park,
@@ -352,6 +371,99 @@ final class HardFields {
           peer.address = all.get(0);
           return peer;
         }, (copy, original) -> assertThat(copy.address).isEqualTo(original.address)));
+  }
+
+  // ---------------------------------------------------------------- what a restore must not improve
+
+  /** Counts what is added, and finds only what has not expired. */
+  static final class Tokens extends AbstractSet<String> {
+    final String[] all = new String[4];
+    int size;
+    int added;
+
+    @Override
+    public boolean add(String token) {
+      all[size++] = token;
+      added++;
+      return true;
+    }
+
+    @Override
+    public void clear() {
+      size = 0;
+    }
+
+    @Override
+    public boolean contains(Object token) {
+      return !IS_LATER.get() && super.contains(token);
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+      return Arrays.asList(all).subList(0, size).iterator();
+    }
+
+    @Override
+    public int size() {
+      return size;
+    }
+  }
+
+  record Unit(String name) {
+    static final Map<Unit, Unit> CANONICAL = new ConcurrentHashMap<>();
+    static final Unit[] NONE = {};
+  }
+
+  record Amount(Unit unit, long count) {
+    Amount {
+      unit = Unit.CANONICAL.computeIfAbsent(unit, first -> first);
+    }
+  }
+
+  static final class Stop {
+    final Unit unit;
+    final transient String label;
+    Stop next;
+
+    Stop(Unit unit) {
+      this.unit = unit;
+      label = unit.name;
+    }
+  }
+
+  record Seeds(List<SocketAddress> all, SocketAddress first) {
+  }
+
+  static final class Settings {
+    final Seeds seeds = new Seeds(new ArrayList<>(List.of(Peers.ofThisNode())), Peers.ofThisNode());
+    final Map<String, List<SocketAddress>> zones = new HashMap<>(Map.of("a", List.of(Peers.ofThisNode())));
+    final Map<String, SocketAddress> weak = new WeakHashMap<>();
+  }
+
+  static final class Pair extends AbstractMap.SimpleImmutableEntry<String, Object> {
+    Pair(String key, Object value) {
+      super(key, value);
+    }
+  }
+
+  private static Stream<Case<?>> leftAlone() {
+    return Stream.of(
+        new Case<>("a set of the user", Tokens::new, tokens -> tokens.add("a"),
+            tokens -> assertThat(tokens.added).isEqualTo(1), true),
+        value("a record that interns", () -> new Amount(new Unit("kg"), 1),
+            (copy, original) -> assertThat(copy.unit).isSameAs(original.unit)),
+        value("records as arguments deep in a chain", () -> {
+          Stop first = new Stop(new Unit("km"));
+          Stream.iterate(first, last -> last.next = new Stop(new Unit("km"))).limit(100).toList();
+          return first;
+        }, (copy, original) -> assertThat(Stream.iterate(copy, each -> each != null, each -> each.next))
+            .hasSize(100).allMatch(each -> "km".equals(each.label))),
+        equal("a view of a constant array", () -> List.of(new Unit("a"), Arrays.asList(Unit.NONE))),
+        new Case<>("addresses inside what the factory has made", Settings::new,
+            settings -> settings.weak.put("a", Peers.ofThisNode()), settings -> assertThat(List.of(
+                settings.seeds.first, settings.seeds.all.get(0), settings.zones.get("a").get(0)))
+                .containsOnly(Peers.ofThisNode()), true),
+        equal("an entry as newer versions of Guava have them", () -> new Pair("a", List.of(1))));
   }
 
   private static String partsOf(SocketAddress address) {
