@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.FaultyJournal;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -71,6 +74,8 @@ class BackgroundChangesTest {
         vertx.createNetServer().connectHandler(socket -> socket.handler(data -> change.run()).write("ready"))
             .listen(0, "127.0.0.1").onSuccess(server -> go.onComplete(now -> sendTo(vertx, server.actualPort())));
       });
+
+  private static final String OF_CLOSE = "while close() ran";
 
   @TempDir
   private Path data;
@@ -213,7 +218,7 @@ class BackgroundChangesTest {
     go.complete();
 
     untilWritten(all, 2);
-    assertThat(log.messages()).isEmpty();
+    assertThat(warnings()).isEmpty();
     assertThat(all).allSatisfy(one -> assertThat(one.writes()).isEqualTo(2))
         .allSatisfy(one -> assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1)));
   }
@@ -229,7 +234,7 @@ class BackgroundChangesTest {
         untilWritten(List.of(one), 2);
       }
     }
-    assertThat(log.messages()).isEmpty();
+    assertThat(warnings()).isEmpty();
   }
 
   @Test
@@ -241,7 +246,7 @@ class BackgroundChangesTest {
       untilWritten(all, writes);
     }
 
-    assertThat(log.messages()).hasSameSizeAs(all)
+    assertThat(warnings()).hasSameSizeAs(all)
         .allSatisfy(line -> assertThat(line).contains("another thread changes its fields", "runOnContext"));
     assertThat(await(objects.describe(all.get(0).name)).get("warnings").toString()).contains("another thread");
     assertThat(idle).allMatch(one -> one.writes() == 1);
@@ -269,7 +274,7 @@ class BackgroundChangesTest {
     all.forEach(one -> one.call("add"));
 
     untilWritten(all, 2);
-    assertThat(log.messages()).hasSameSizeAs(all).allMatch(line -> line.contains("Remove that method from reading()"));
+    assertThat(warnings()).hasSameSizeAs(all).allMatch(line -> line.contains("Remove that method from reading()"));
   }
 
   @Test
@@ -309,6 +314,39 @@ class BackgroundChangesTest {
       untilWritten(all, 2);
       assertThat(all).allMatch(one -> one.made.get() == 1 && one.stored().equals(Value.of(1)));
     }
+  }
+
+  @Test
+  void aChangeThatTheJournalRefusesIsShownToTheOperatorAndStoredWhenThereIsRoom() {
+    await(host.stop());
+    FaultyJournal journal = new FaultyJournal(DiskJournal.open(new JournalOptions(data),
+        DiskJournal.Surroundings.of(data, Runnable::run, progress -> { })));
+    host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
+    objects = await(SharedObjects.connect(vertx));
+    try (LogLines losses = new LogLines(Losses.class).quiet()) {
+      Subject one = subjects("counter").get(0);
+      one.deploy(one.verticle).call("get");
+      journal.refuse("the disk is full");
+      one.instance.context.runOnContext(there -> one.instance.add());
+      until("the log has it", () -> !losses.messages().isEmpty());
+      assertThat(losses.messages()).allMatch(line -> line.contains(one.name) && line.contains("the disk is full"));
+
+      journal.refuse(null);
+      assertThat(one.stored()).isEqualTo(Value.of(1));
+    }
+  }
+
+  @Test
+  void theLogSaysThatWhatCloseChangesIsNotStored() {
+    List<Subject> all = deployed();
+    assertThat(all).allMatch(one -> one.stored().equals(Value.of(0)));
+    until("the log has each",
+        () -> log.messages().stream().filter(line -> line.contains(OF_CLOSE)).count() == all.size());
+  }
+
+  /** Without the warning that each {@link Counter} causes as it closes. */
+  private List<String> warnings() {
+    return log.messages().stream().filter(line -> !line.contains(OF_CLOSE)).toList();
   }
 
   @Test

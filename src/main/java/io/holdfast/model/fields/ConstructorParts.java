@@ -70,7 +70,7 @@ final class ConstructorParts {
 
   private static UnfitField notSupplied(ObjectLayout layout) {
     return new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it in "
-        + "a constructor without parameters");
+        + "a constructor without parameters. If that class is not yours, mark the field that holds it transient");
   }
 
   /** A constructor may have effects, such as drawing a number, so it is tried only if its signature does not tell. */

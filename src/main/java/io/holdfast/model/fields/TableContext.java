@@ -69,7 +69,7 @@ record TableContext(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebui
   void check(FieldWarnings warnings) {
     if (fixed != null) {
       throw new UnfitField("is inside a " + fixed.name() + ", and has a hash code that differs in the next JVM; use "
-          + "a collection of the JDK");
+          + "a collection of the JDK, or mark the field transient if it is a cache");
     }
     warn(warnings);
   }

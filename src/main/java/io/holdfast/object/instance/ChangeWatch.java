@@ -390,7 +390,21 @@ final class ChangeWatch extends IdleRounds.Member {
       });
       if (isLast) {
         close.run();
+        warnIfCloseHasChanged(state.isCloseable() && found.failure == null);
       }
     });
+  }
+
+  /** That is not stored, because {@code close()} often empties the fields or marks the instance as closed. */
+  private void warnIfCloseHasChanged(boolean canTell) {
+    try {
+      if (canTell && state.compare() != null) {
+        host.run(() -> notes.warn("its fields have changed while close() ran, which is not stored. So the next "
+            + "instance has, for example, a buffer that close() has sent and emptied. Do such work in a timer or a "
+            + "method, and mark fields transient that only close() changes"));
+      }
+    } catch (HoldfastException closedState) {
+      // A closed instance need not have a state that can be read.
+    }
   }
 }

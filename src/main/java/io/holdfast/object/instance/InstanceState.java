@@ -39,6 +39,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
     type = instance.getClass();
   }
 
+  final boolean isCloseable() {
+    return AutoCloseable.class.isAssignableFrom(type);
+  }
+
   abstract long version();
 
   /**

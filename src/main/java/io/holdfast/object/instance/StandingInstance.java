@@ -49,6 +49,8 @@ public final class StandingInstance extends DescribedInstance {
   /** How long an instance that has lost its place gets to finish a call, and then to close. */
   private static final long FAREWELL_MS = 5_000;
   private static final Backoff FACTORY_PAUSES = new Backoff(1_000, 30_000);
+  /** A journal that is only busy takes a change sooner. */
+  private static final long REFUSED_MS = 1_000;
   private static final long NEVER = Long.MAX_VALUE;
   /** In the origin of the calls that {@code close()} makes. Operations count from 1. */
   private static final long OF_CLOSE = 0;
@@ -64,6 +66,7 @@ public final class StandingInstance extends DescribedInstance {
   private volatile HoldfastException failure;
   private int failures;
   private boolean willStore;
+  private long refusedSinceMs = NEVER;
   private StateBecame unstored; // a state that no call has made, while the journal lacks it
 
   /** One instance, from the call of its factory until it is closed. */
@@ -487,7 +490,14 @@ public final class StandingInstance extends DescribedInstance {
   /** Before the first call, because a state may begin with a random value that a read would show. */
   @Override
   protected void catchUp() {
-    if (unstored != null && host().journal().refusal(false) == null) {
+    String refusal = unstored == null ? null : host().journal().refusal(false);
+    if (refusal != null) {
+      refusedSinceMs = Math.min(refusedSinceMs, host().clock().nowMs());
+      if (host().clock().nowMs() - refusedSinceMs >= REFUSED_MS) {
+        refusedSinceMs = NEVER;
+        reportUnstored("the journal refuses it: " + refusal);
+      }
+    } else if (unstored != null) {
       commit(unstored);
     }
   }
@@ -496,6 +506,7 @@ public final class StandingInstance extends DescribedInstance {
   protected void apply(StateFact fact) {
     super.apply(fact);
     unstored = null;
+    refusedSinceMs = NEVER;
   }
 
   @Override
