@@ -31,6 +31,7 @@ class DependencyDirectionTest {
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
+        .layer("testing").definedBy("io.holdfast.testing..")
         .layer("undo").definedBy("io.holdfast.undo..")
         .layer("archive").definedBy("io.holdfast.archive..")
         .layer("server").definedBy("io.holdfast.server..")
@@ -60,6 +61,7 @@ class DependencyDirectionTest {
         .whereLayer("schema").mayOnlyAccessLayers("value", "error")
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
+        .whereLayer("testing").mayNotBeAccessedByAnyLayer()
         .whereLayer("undo").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("archive").mayOnlyBeAccessedByLayers("cli", "undo")
         .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
@@ -74,13 +76,13 @@ class DependencyDirectionTest {
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client", "archive", "undo")
+            "client", "archive", "undo", "testing")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
         .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host", "undo")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
             "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client", "host", "actor", "types")
+            "client", "host", "actor", "types", "testing")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
             "api", "types", "object", "archive", "undo")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object",

@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import com.google.common.collect.BiMap;
 import com.google.common.collect.HashBasedTable;
@@ -18,7 +18,6 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeRangeSet;
-import io.holdfast.host.DurableKit;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
 import io.vertx.core.Vertx;

@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Names;

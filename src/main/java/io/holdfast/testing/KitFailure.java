@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 /** Ends the check of one class. The message continues a sentence that names the object and the call. */
 final class KitFailure extends RuntimeException {

@@ -1,8 +1,7 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
-import io.holdfast.host.DurableKit;
-import io.holdfast.host.DurableKit.Deployment;
-import io.holdfast.host.kit.Comparison.Seen;
+import io.holdfast.testing.Comparison.Seen;
+import io.holdfast.testing.DurableKit.Deployment;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.Serializable;
@@ -11,13 +10,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks some scripts in the test's JVM, and then those that have passed in one new JVM. */
-@ApiStatus.Internal
-public final class RestoreCheck {
+final class RestoreCheck {
   private static final Logger log = LoggerFactory.getLogger(DurableKit.class);
 
   private record Job(Deployment deployment, List<Seen> seen) implements Serializable {
@@ -46,7 +43,7 @@ public final class RestoreCheck {
   }
 
   /** As {@link DurableKit#verifyAll}. */
-  public static List<String> verify(List<KitScript> scripts) {
+  static List<String> verify(List<KitScript> scripts) {
     scripts.forEach(script -> NewJvm.requireSendable(script.deployment()));
     Report report = new Report();
     List<Job> jobs = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

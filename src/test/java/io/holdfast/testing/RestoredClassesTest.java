@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.DurableKit;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.kit.LogLines;

@@ -1,8 +1,8 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
-import io.holdfast.host.DurableKit.Deployment;
+import io.holdfast.testing.DurableKit.Deployment;
 import io.holdfast.host.RecipeDeployment;
-import io.holdfast.host.kit.KitInstance.Outcome;
+import io.holdfast.testing.KitInstance.Outcome;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.Recipe;

@@ -1,5 +1,5 @@
 /**
- * What {@code DurableKit} does. Start at {@code RestoreCheck}.
+ * {@code DurableKit}, with which users test their own classes. Its work starts at {@code RestoreCheck}.
  *
  * <p>A {@code KitScript} has the calls, and a {@code KitInstance} makes them on one instance. {@code Comparison} runs
  * the script on local and on restored instances, first in the test's JVM and then in a {@code NewJvm}.
@@ -7,4 +7,4 @@
  * <p>States are written and read by the code of a host. But {@code FieldPicture} looks at the fields by itself, so it
  * also sees what that code has overlooked.
  */
-package io.holdfast.host.kit;
+package io.holdfast.testing;

@@ -1,7 +1,6 @@
-package io.holdfast.host;
+package io.holdfast.testing;
 
-import io.holdfast.host.kit.KitScript;
-import io.holdfast.host.kit.RestoreCheck;
+import io.holdfast.host.SharedVerticle;
 import io.vertx.core.Vertx;
 import java.io.Serializable;
 import java.time.Duration;

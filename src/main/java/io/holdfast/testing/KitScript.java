@@ -1,7 +1,7 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.host.DurableKit.Deployment;
+import io.holdfast.testing.DurableKit.Deployment;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ValueJson;

@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;

@@ -1,4 +1,4 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import static java.util.stream.Collectors.joining;
 
@@ -28,7 +28,6 @@ import com.google.common.math.PairedStatsAccumulator;
 import com.google.common.math.StatsAccumulator;
 import com.google.common.util.concurrent.AtomicDouble;
 import com.google.common.util.concurrent.AtomicLongMap;
-import io.holdfast.host.DurableKit;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;

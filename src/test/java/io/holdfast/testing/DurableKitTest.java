@@ -1,14 +1,13 @@
-package io.holdfast.host.kit;
+package io.holdfast.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.holdfast.host.DurableKit;
 import io.holdfast.host.SharedVerticle;
-import io.holdfast.host.kit.HardClasses.Sales;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateForm;
+import io.holdfast.testing.HardClasses.Sales;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.StringWriter;
