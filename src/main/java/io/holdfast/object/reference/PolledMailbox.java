@@ -15,6 +15,8 @@ import java.util.List;
 final class PolledMailbox extends Mailbox {
   /** A poll is answered after this time at the latest, and learns which listeners the instance still has. */
   private static final long WAIT_MS = 20_000;
+  /** A list says nothing of a listener that was on its way. After a new stream, that one may have ended. */
+  private static final long SECOND_LIST_MS = 500;
   /** It learns that earlier when the instance has let go of so many. */
   private static final int MANY_RELEASED = 1_000;
   private static final int MOST_EVENTS = 1 << 20;
@@ -27,6 +29,7 @@ final class PolledMailbox extends Mailbox {
   private long sentNext; // what confirms the last answer
   private int mostEvents = MOST_EVENTS;
   private long listDueMs;
+  private boolean hasReplacedStream;
   private boolean makesCopies;
   private Clock.Timer timer; // null unless one runs
 
@@ -45,6 +48,7 @@ final class PolledMailbox extends Mailbox {
       next = Math.max(next, itsNext);
     } else {
       listDueMs = owner.host().clock().nowMs();
+      hasReplacedStream = itsStream.truth();
     }
     // An answer that has not arrived may have been too long for the client's frames.
     mostEvents = next < sentNext ? 1 : Math.min(MOST_EVENTS, 8 * mostEvents);
@@ -84,7 +88,8 @@ final class PolledMailbox extends Mailbox {
       if (nowMs >= listDueMs || released >= MANY_RELEASED) {
         super.prune();
         released = 0;
-        listDueMs = nowMs + WAIT_MS;
+        listDueMs = nowMs + (hasReplacedStream ? SECOND_LIST_MS : WAIT_MS);
+        hasReplacedStream = false;
         held = Value.list(registered.keySet().stream().map(IntValue::of).toList());
       }
     }
