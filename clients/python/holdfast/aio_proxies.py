@@ -15,7 +15,7 @@ from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
 from .dict_changes import DictChange, DictListening
-from .equality import effect_of
+from .equality import key_in
 from .errors import HoldfastError, NotOwner
 from .holders import Claim
 from .listeners import Outgoing, may_pass_listener
@@ -479,7 +479,7 @@ class Remote(Proxy):
         """Until its object is found, a proxy equals only itself."""
         return getattr(self, "_hashed", None) or (
             id(self) if self._making is not None or keeps_proxies_of_0_7()
-            else (self._at.name, self._line.settings.addresses, effect_of(self._tail)))
+            else (self._at.name, self._line.settings.addresses, key_in(self._tail)))
 
     def __eq__(self, other: object) -> bool:
         return self._identity() == other._identity() if isinstance(other, Remote) else NotImplemented

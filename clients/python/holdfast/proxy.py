@@ -6,7 +6,7 @@ import weakref
 from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .equality import effect_of
+from .equality import key_in
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_program
 from .pages import Pages
@@ -220,10 +220,10 @@ class Proxy:
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Proxy) and self._at.name == other._at.name and \
             self._line.settings.addresses == other._line.settings.addresses and \
-            effect_of(self._tail) == effect_of(other._tail)
+            key_in(self._tail) == key_in(other._tail)
 
     def __hash__(self) -> int:
-        return hash((self._at.name, effect_of(self._tail)))
+        return hash((self._at.name, key_in(self._tail)))
 
     def __repr__(self) -> str:
         return "<%s '%s' at %s:%d>" % ((type(self).__name__, self._at.name) + self._line.settings.addresses[0])

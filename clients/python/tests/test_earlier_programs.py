@@ -57,22 +57,20 @@ def running(program: Any, is_aio: bool) -> Iterator[Any]:
 class ThreadsTest(unittest.TestCase):
     is_aio = False
 
-    def test_proxies_are_equal_only_if_their_calls_have_the_same_effect(self) -> None:
+    def test_proxies_of_one_object_are_equal_unless_their_idempotency_keys_differ(self) -> None:
         async def program(m: Any, is_aio: bool) -> Any:
             till = await of(m.find("till"), is_aio)
-            first, second = [await of(m.named("lock").Lock().lease(3600), is_aio) for _ in range(2)]
+            hold = await of(m.named("lock").Lock().lease(3600), is_aio)
             kinds = [lambda: till, lambda: holdfast.idempotent(till, "invoice 1"),
-                     lambda: holdfast.idempotent(till, "invoice 2"), lambda: holdfast.guarded(till, first),
-                     lambda: holdfast.guarded(till, second),
-                     lambda: holdfast.guarded(holdfast.idempotent(till, "invoice 1"), first)]
+                     lambda: holdfast.idempotent(till, "invoice 2")]
             hash(till)
             self.assertEqual([[one is other for one in kinds] for other in kinds],
-                             [[one() == holdfast.within(other(), 1) for one in kinds] for other in kinds])
+                             [[one() == holdfast.guarded(holdfast.within(other(), 1), hold) for one in kinds]
+                              for other in kinds])
             return len({each() for each in kinds * 2})
         with running(program, self.is_aio) as (host, client):
             host.next("lease").answer(LEASE)
-            host.next("lease").answer(dict(LEASE, token=8))
-            self.assertEqual(6, client.result())
+            self.assertEqual(3, client.result())
 
     def test_the_setting_keeps_the_equality_of_0_7(self) -> None:
         async def program(m: Any, is_aio: bool) -> int:

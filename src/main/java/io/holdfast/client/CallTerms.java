@@ -2,8 +2,6 @@ package io.holdfast.client;
 
 import io.holdfast.model.Guard;
 import io.holdfast.model.call.IdempotencyKey;
-import java.util.Arrays;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -23,11 +21,6 @@ record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWatch gua
   static final long DEFAULT_TIMEOUT = -1;
   static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null, null, null);
   static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null, null, null);
-
-  /** What tells two proxies of one object apart. A deadline does not, because it only limits the wait. */
-  List<Object> effect() {
-    return Arrays.asList(key, guard, cancel);
-  }
 
   CallTerms withTimeout(long ms) {
     return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted, key, taker);

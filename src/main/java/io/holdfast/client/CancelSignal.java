@@ -27,16 +27,6 @@ final class CancelSignal {
     return calls;
   }
 
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof CancelSignal its && its.signal == signal;
-  }
-
-  @Override
-  public int hashCode() {
-    return System.identityHashCode(signal);
-  }
-
   /** Must be called before the call is sent, because the answer may come at once. */
   void add(ClientCall call) {
     underWay.add(call);

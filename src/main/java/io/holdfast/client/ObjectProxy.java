@@ -24,6 +24,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,7 +163,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
     ReferenceHandler handler = ReferenceHandler.behind(proxy);
     if (!((handler instanceof BlockingClient.Wrapper its ? its.operations().handler() : handler)
         instanceof ObjectProxy other) || !isValue() || !other.isValue() || keepsIdentity() || other.keepsIdentity()
-        || !terms.effect().equals(other.terms.effect())) {
+        || !Objects.equals(terms.key(), other.terms.key())) {
       return false;
     }
     RefValue mine = reference.found().result();
@@ -186,7 +187,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
 
   /** The proxy that makes an anonymous object learns its name only later. */
   int hashOfName() {
-    return keepsIdentity() ? System.identityHashCode(this) : terms.effect().hashCode()
+    return keepsIdentity() ? System.identityHashCode(this) : Objects.hashCode(terms.key())
         + (Names.isAnonymous(reference.name()) && ReferenceNames.childIn(reference.name()) == null ? 0
             : reference.name().hashCode());
   }

@@ -34,23 +34,19 @@ class DerivedProxiesTest extends WithHost {
   }
 
   @Test
-  void proxiesAreEqualOnlyIfTheirCallsHaveTheSameEffect() {
+  void proxiesOfOneObjectAreEqualUnlessTheirIdempotencyKeysDiffer() {
     String name = share(new CashTill());
     Till till = objects.existing(Till.class, name);
     Future<Void> signal = Promise.<Void>promise().future();
-    Future<Void> otherSignal = Promise.<Void>promise().future();
     List<Supplier<Till>> kinds = List.of(() -> objects.existing(Till.class, name),
-        () -> objects.idempotent(till, "invoice 1"), () -> objects.idempotent(till, "invoice 2"),
-        () -> objects.guarded(till, "lock", 1), () -> objects.guarded(till, "lock", 2),
-        () -> objects.guarded(till, "other", 1),
-        () -> objects.guarded(objects.idempotent(till, "invoice 1"), "lock", 1),
-        () -> objects.cancelledBy(till, signal), () -> objects.cancelledBy(till, otherSignal));
+        () -> objects.idempotent(till, "invoice 1"), () -> objects.idempotent(till, "invoice 2"));
 
     for (Supplier<Till> one : kinds) {
       for (Supplier<Till> other : kinds) {
         assertThat(one.get().equals(other.get())).isEqualTo(one == other);
       }
-      assertThat(new HashSet<>(List.of(one.get(), objects.within(one.get(), Duration.ofSeconds(1))))).hasSize(1);
+      assertThat(new HashSet<>(List.of(one.get(), objects.within(one.get(), Duration.ofSeconds(1)),
+          objects.guarded(one.get(), "lock", 1), objects.cancelledBy(one.get(), signal)))).hasSize(1);
     }
   }
 
