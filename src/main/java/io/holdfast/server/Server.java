@@ -88,8 +88,9 @@ public final class Server {
       stop();
     }
     Future<?> turn = VertxHost.of(vertx).takeTurn(started.future().recover(failed -> stopped.future()));
+    // Steps keep their results in map(). A later listener can overtake onSuccess() if another thread completes.
     List<Supplier<Future<?>>> steps = List.of(
-        () -> VertxHost.of(vertx).makeWay().onSuccess(inUse -> ofClients = inUse.orElse(null)),
+        () -> VertxHost.of(vertx).makeWay().map(inUse -> ofClients = inUse.orElse(null)),
         this::open,
         () -> deployActors(new DeploymentOptions().setConfig(verticle.config()).setClassLoader(loader)),
         () -> ofClients != null ? takeOver() : platform().compose(this::startHost),
@@ -120,17 +121,21 @@ public final class Server {
       throw new IllegalStateException("this Vert.x instance has a host already; wait for the deployment of the "
           + "HostVerticle before you call SharedObjects.connect or Host.start, or deploy a SharedVerticle");
     }
-    return OwnThreads.HOST.run(context, opening).onSuccess(opened -> {
+    return OwnThreads.HOST.run(context, opening).map(opened -> {
       setup = opened;
       settings = setup.settings;
       reload = new SettingsReload(settings, program::readSettings, program.terminal(), vertx, this::use);
       toClose.push(() -> host == null ? setup.journal().close() : Future.succeededFuture()); // else the host has
+      return opened;
     });
   }
 
   /** Before the host starts, so that no call finds it without them. */
   private Future<?> deployActors(DeploymentOptions options) {
-    return vertx.deployVerticle(setup.input.actors(), options).onSuccess(id -> toClose.push(() -> vertx.undeploy(id)));
+    return vertx.deployVerticle(setup.input.actors(), options).map(id -> {
+      toClose.push(() -> vertx.undeploy(id));
+      return id;
+    });
   }
 
   /** The Vert.x of {@code serve} is made for its cluster. On that of an application, the host brings its own links. */
