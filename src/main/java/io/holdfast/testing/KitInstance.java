@@ -63,7 +63,11 @@ final class KitInstance implements AutoCloseable {
     });
   }
 
-  /** Makes an instance as a host does, and returns its state. @param stored null for a new object */
+  /**
+   * Makes an instance as a host does, and returns its state.
+   *
+   * @param stored null for a new object
+   */
   StateBecame begin(StateBecame stored) {
     return now(() -> {
       restore(stored);
