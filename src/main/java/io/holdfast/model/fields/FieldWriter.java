@@ -84,6 +84,8 @@ final class FieldWriter {
   private final Map<Class<?>, Items> usualCollections = new IdentityHashMap<>(2);
   private TableContext hashing = TableContext.NONE;
   private int knownClasses = -1;
+  private final Set<Slot> withAddresses = new HashSet<>(0);
+  private int addresses; // written so far
   private boolean hasNewIds;
   private JavaType lastDeclared; // items mostly have one class, and this spares their lookups
   private FieldLayout lastUsual;
@@ -124,6 +126,7 @@ final class FieldWriter {
     out.writeEndObject();
     hasNewIds |= !ofConstructors.wasRight();
     if (!hasNewIds) { // forget the objects that have left the state
+      withAddresses.forEach(slot -> slot.hasStoredAddresses = true);
       memory.ids = ids;
       memory.unknown = unknown;
       memory.ofConstructors = ofConstructors.functions;
@@ -177,6 +180,7 @@ final class FieldWriter {
       } else if (layout instanceof Given && StoredProxies.include(object, made)) {
         ValueJson.write(out, StoredProxies.write(object));
       } else if (layout instanceof Given && isStoredAddress(object)) {
+        addresses++;
         ValueJson.write(out, StoredAddresses.write(object));
       } else if (home != null && home.object == object) {
         define(object, layout, declared, home, Maker.FACTORY);
@@ -509,11 +513,15 @@ final class FieldWriter {
     for (Slot slot : layout.slots) {
       try {
         if (!slot.isGivenUp && (kept == null || slot.isStored || !kept.containsKey(slot.name))) {
+          int before = addresses;
           field(object, layout, slot, home, kept);
+          if (addresses != before && slot.holdsAddresses) {
+            withAddresses.add(slot);
+          }
         }
       } catch (UnfitField unfit) {
-        throw (slot.holdsAddresses && unfit.subject() == null ? giveUp(slot, unfit) : unfit)
-            .in(slot.name);
+        boolean mayGiveUp = slot.holdsAddresses && !slot.hasStoredAddresses && unfit.subject() == null;
+        throw (mayGiveUp ? giveUp(slot, unfit) : unfit).in(slot.name);
       }
     }
     if (layout.base != null) {
@@ -529,7 +537,7 @@ final class FieldWriter {
     hashing = outer;
   }
 
-  /** Released programs may keep such a field beside their sockets, so it never fails a call. */
+  /** Released programs may keep such a field beside their sockets, so it fails no call until it has stored some. */
   private static UnfitField giveUp(Slot slot, UnfitField unfit) {
     slot.isGivenUp = true;
     return UnfitField.doubt(slot, "has addresses that are not stored, because " + unfit.getMessage());

@@ -66,6 +66,8 @@ final class ObjectLayout implements FieldLayout {
     boolean isOfLibrary;
     /** Whether its addresses could not be stored, and are left out with a warning. */
     boolean isGivenUp;
+    /** Whether a state has its addresses. It is then never given up, because those were acknowledged. */
+    boolean hasStoredAddresses;
     private final UnaryOperator<Object> closed; // null unless it is a field of the JDK
     private BiConsumer<Object, Object> setter; // null until reflection will not do
 

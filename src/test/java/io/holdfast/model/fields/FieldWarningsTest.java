@@ -13,6 +13,8 @@ import io.holdfast.model.fields.TransientFieldsTest.Table;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.http.Cookie;
+import io.vertx.core.net.SocketAddress;
+import java.io.StringWriter;
 import java.text.NumberFormat;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -232,6 +235,28 @@ class FieldWarningsTest {
     assertThat(afterRestore(PLAIN, ValueJson.toText(DurableFieldsTest.stored(Shop::new, shop -> shop.any = Offer.NONE))
         .replace("\"price\":0", "\"price\":1"))).singleElement().asString()
         .startsWith("its field any held the constant " + Offer.class.getName() + ".NONE");
+  }
+
+  static final class Registry {
+    final Map<Object, SocketAddress> peers = new HashMap<>();
+  }
+
+  static Stream<Object> keysThatCannotBeStored() {
+    return Stream.of(Named.of("too large", "x".repeat(2 << 20)), Named.of("closed", new StringWriter()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("keysThatCannotBeStored")
+  void aFieldOfAddressesIsLeftOutOnlyIfItHasStoredNone(Object key) {
+    Registry registry = new Registry();
+    DurableFields fields = new DurableFields(registry, PLAIN);
+    registry.peers.put("a", SocketAddress.inetSocketAddress(1, "a"));
+    fields.changed();
+    registry.peers.put(key, SocketAddress.inetSocketAddress(2, "b"));
+    assertThatThrownBy(fields::changed).isInstanceOf(UnfitField.class);
+
+    assertThat(warnings(Registry::new, PLAIN, first -> first.peers.put(key, SocketAddress.inetSocketAddress(2, "b"))))
+        .singleElement().asString().startsWith("its field peers has addresses that are not stored");
   }
 
   static final class Invoice {
