@@ -46,7 +46,8 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
     actor = ObjectProxy.behind(proxy).with(terms);
     readOnly = (T) TypedProxies.withObjects(actor.model(), (operation, arguments) -> {
       hasCalled = true;
-      return requireReading(operation).compose(allowed -> actor.call(null, operation, arguments));
+      return requireReading(operation)
+          .compose(allowed -> actor.withNamedExceptions(actor.call(null, operation, arguments)));
     });
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.reference.ReferenceHandler;
@@ -89,6 +90,10 @@ public final class BlockingClient {
   /** The operations of an object whose reference has come in a value. */
   public Operations operationsOf(TypeModel model, RefValue object, JavaType type) {
     return new Operations(objects.handler(model, Reference.received(object, type)));
+  }
+
+  public NamedExceptions namedExceptions() {
+    return objects.namedExceptions();
   }
 
   /** Makes proxies for the references in results. */

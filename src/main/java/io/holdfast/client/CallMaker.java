@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.ObjectGone;
@@ -55,6 +56,7 @@ final class CallMaker {
   /** The open watches, which end with the client. */
   final Set<Watch> watches = ConcurrentHashMap.newKeySet();
   final boolean comparesByIdentity = EarlierRules.comparesByIdentity();
+  final NamedExceptions exceptions;
 
   private final Vertx vertx;
   private final CallPath path;
@@ -74,6 +76,7 @@ final class CallMaker {
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
     this.path = path;
+    exceptions = new NamedExceptions(vertx);
     clientsMemory = CallMemory.ClientsMemory.of(vertx);
     window = path.isLocal() && path.repeats() ? new CallWindow(this).closedUntil(path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);

@@ -153,7 +153,7 @@ public final class FunctionPool {
     } catch (IllegalArgumentException e) {
       return CallFutures.of(Future.failedFuture(new BadArguments(function + ": " + e.getMessage())));
     }
-    return proxy.call(function, values, Map.of(), tries).map(result -> {
+    return calls.exceptions.in(proxy.call(function, values, Map.of(), tries)).map(result -> {
       try {
         return JavaValues.toJava(result, resultType);
       } catch (IllegalArgumentException e) {

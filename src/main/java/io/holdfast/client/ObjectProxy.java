@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -130,8 +131,9 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
             operation.name(), failure.toString()));
         return null;
       }
-      return operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy, operation))
+      Future<?> given = operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy, operation))
           : CallFutures.of(answer);
+      return withNamedExceptions(given);
     }
     if (method.isDefault()) {
       if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")
@@ -150,6 +152,12 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
       default -> model.name() + " " + (reference.found().succeeded()
           ? "'" + reference.found().result().name() + "'" : "(being found)");
     };
+  }
+
+  /** Built-in types run no code of the user, and the client's own code expects their failures as they are. */
+  <T> Future<T> withNamedExceptions(Future<T> answer) {
+    return calls.exceptions.isEmpty() || TypeModel.isBuiltIn(model.declaration())
+        || model.declaration() == HostOperations.class ? answer : calls.exceptions.in(answer);
   }
 
   // ---------------------------------------------------------------- as a reference

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.client.blocking.BlockingViews;
+import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -86,7 +87,8 @@ import org.jetbrains.annotations.ApiStatus;
  * deadline. {@link #within} sets another deadline, {@link #cancelledBy} cancels calls.
  *
  * <p><b>Errors.</b> A Future fails with a {@link HoldfastException}. {@code Unavailable} means that the call did not
- * run and may be tried again; {@code Unknown} means that it may have run.
+ * run and may be tried again; {@code Unknown} means that it may have run. An object's own exception arrives as {@code
+ * Failed}, unless you name it in {@link #throwing}.
  *
  * <p><b>Sessions.</b> A client is one session. {@link #close} releases all locks and permits that its proxies hold.
  * Each proxy is a holder of its own: two proxies of one lock exclude each other. Threads that share a proxy
@@ -443,7 +445,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return CallFutures.of(done.onFailure(recorded::fail));
+    return CallFutures.of(this.calls.exceptions.in(done).onFailure(recorded::fail));
   }
 
   /**
@@ -474,7 +476,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return CallFutures.of(done.onFailure(together.calls()::fail));
+    return CallFutures.of(this.calls.exceptions.in(done).onFailure(together.calls()::fail));
   }
 
   /** The reference to the object behind a proxy. References can be stored in other objects. */
@@ -495,6 +497,33 @@ public final class SharedObjects implements ProxiesWithOptions {
     return this;
   }
 
+  /**
+   * Names exceptions that keep their class. When an object throws one of these or a subclass, the call fails with a
+   * copy of it instead of {@code Failed}, which is then the cause. This applies to all later calls of this client:
+   * through views, blocking proxies, actors, batches and pools. A blocking method must also declare a checked
+   * exception.
+   *
+   * <pre>{@code
+   * objects.throwing(NotFound.class, OutOfStock.class);
+   * }</pre>
+   *
+   * <p>The copy has the message, and the fields that hold plain data. The log warns once if it lacks others.
+   *
+   * @param types are added to those that were named before
+   * @return this client
+   */
+  @SafeVarargs
+  public final SharedObjects throwing(Class<? extends Exception>... types) {
+    for (Class<? extends Exception> type : types) {
+      calls.exceptions.add(type);
+    }
+    return this;
+  }
+
+  NamedExceptions namedExceptions() {
+    return calls.exceptions;
+  }
+
   // ---------------------------------------------------------------- without a declaration
 
   /**
@@ -512,9 +541,9 @@ public final class SharedObjects implements ProxiesWithOptions {
         return CallFutures.of(Future.failedFuture(new BadArguments(object + "." + operation + ": " + e.getMessage())));
       }
     }
-    return passed.isEmpty() ? call(object, operation, Arguments.positional(values)) : CallFutures.map(
-        send(CallTarget.of(object), operation, Arguments.positional(values), passed, Call.NO_DEADLINE, terms),
-        Value.class::cast);
+    return passed.isEmpty() ? call(object, operation, Arguments.positional(values)) : calls.exceptions.in(
+        CallFutures.map(send(CallTarget.of(object), operation, Arguments.positional(values), passed, Call.NO_DEADLINE,
+            terms), Value.class::cast));
   }
 
   /** Calls an operation by name, with arguments by position or by name. The call has no deadline. */
@@ -545,7 +574,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     if (Takings.mayBeIn(operation) && calls.withdraws() && terms.onContext()) {
       Future<?> taken = new TakingCall(calls, null, () -> calls.takingsAt(object, operation), -1, null, unnamed, terms,
           (none, its) -> send(CallTarget.of(object), operation, arguments, null, deadline, its)).begin();
-      return (Future<Value>) taken;
+      return calls.exceptions.in((Future<Value>) taken);
     }
     Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline, null);
     return !PagedRead.mayReplace(operation) ? whole : CallFutures.of(whole.recover(failure ->
@@ -560,8 +589,10 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline,
       IdempotencyKey key) {
-    return CallFutures.map(send(target, operation, arguments, null, deadline, key == null ? terms : terms.withKey(key)),
+    Future<Value> answer = CallFutures.map(
+        send(target, operation, arguments, null, deadline, key == null ? terms : terms.withKey(key)),
         Value.class::cast);
+    return terms.onContext() ? calls.exceptions.in(answer) : answer; // the blocking views expect errors of Holdfast
   }
 
   private Future<Object> send(CallTarget target, String operation, Arguments arguments, PassedReferences passed,

@@ -83,8 +83,9 @@ public final class BlockingViews {
   /**
    * An object of a plain class, through an interface that the class implements: {@code List<String> names =
    * objects.blocking().existing(List.class, "names", String.class)}. Arguments and results are copies. The JDK's common
-   * exceptions, those that a method declares, and their subclasses are thrown as themselves, and others as {@code
-   * Failed}. A method that cannot be shared throws {@code NoSuchOperation} with the reason.
+   * exceptions, those that a method declares or {@code objects.throwing} names, and their subclasses are thrown as
+   * themselves, and others as {@code Failed}. A method that cannot be shared throws {@code NoSuchOperation} with the
+   * reason.
    *
    * @param valueTypes for the type variables of the interface, in their order
    */
@@ -118,7 +119,8 @@ public final class BlockingViews {
   }
 
   private Object proxy(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote) {
-    OwnExceptions thrown = exceptions.computeIfAbsent(model, first -> new OwnExceptions(model.declaration(), isRemote));
+    OwnExceptions thrown = exceptions.computeIfAbsent(model,
+        first -> new OwnExceptions(model.declaration(), isRemote, client.namedExceptions()));
     return new InterfaceView(model, name, operations, isRemote, thrown).proxyOf(model.declaration());
   }
 

@@ -99,8 +99,8 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     answer.onComplete(stage::complete, failure -> {
       if (failure instanceof Failed failed) {
         Executor thread = exceptions.mayLoadClass(failed, method) ? OwnThreads.HOST.executor() : Runnable::run;
-        CompletableFuture.supplyAsync(() -> exceptions.of(failed, method), thread).exceptionally(noCopy -> failed)
-            .thenAccept(stage::completeExceptionally);
+        CompletableFuture.supplyAsync(() -> exceptions.ofLater(failed, method), thread)
+            .exceptionally(noCopy -> failed).thenAccept(stage::completeExceptionally);
       } else {
         stage.completeExceptionally(failure);
       }

@@ -1,22 +1,23 @@
 package io.holdfast.client.blocking;
 
+import static io.holdfast.client.exceptions.ExceptionClasses.namesOf;
+
 import io.holdfast.client.EarlierRules;
+import io.holdfast.client.exceptions.ExceptionClasses;
+import io.holdfast.client.exceptions.ExceptionCopy;
+import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
 import java.util.ConcurrentModificationException;
 import java.util.EmptyStackException;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnExceptions {
   private static final Logger log = LoggerFactory.getLogger(OwnExceptions.class);
-  /** Of the names that are looked up, and of the warnings. A class loader remembers every name that it is asked for. */
-  private static final int MOST = 1_000;
-  private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\p{Nd}_$.]{1,500}");
+  private static final int MOST = ExceptionClasses.MOST; // of the warnings
   private static final List<Class<?>> OF_JDK = List.of(ArithmeticException.class, ArrayIndexOutOfBoundsException.class,
       ClassCastException.class, ConcurrentModificationException.class, DateTimeException.class,
       EmptyStackException.class, IllegalArgumentException.class, IllegalStateException.class,
@@ -38,28 +37,41 @@ final class OwnExceptions {
       NumberFormatException.class, SecurityException.class, StringIndexOutOfBoundsException.class,
       UnsupportedOperationException.class);
 
-  private final ClassLoader loader;
+  private final ExceptionClasses classes;
+  private final NamedExceptions ofClient;
   private final boolean throwsAll;
-  private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   /**
    * Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which released programs catch. The name
    * of the class then also replaces a null message, because those programs may use a message unchecked.
    */
-  OwnExceptions(Class<?> view, boolean throwsAll) {
-    loader = RemoteTypes.isOfJdk(view) ? Thread.currentThread().getContextClassLoader() : view.getClassLoader();
+  OwnExceptions(Class<?> view, boolean throwsAll, NamedExceptions ofClient) {
+    classes = new ExceptionClasses(view);
+    this.ofClient = ofClient;
     this.throwsAll = throwsAll;
   }
 
   /** Returns an exception of the nearest possible class, caused by the failure; otherwise the failure itself. */
   Throwable of(Failed failure, Method method) {
+    Throwable named = ofClient.of(failure, type -> RuntimeException.class.isAssignableFrom(type)
+        || Stream.of(method.getExceptionTypes()).anyMatch(each -> each.isAssignableFrom(type)));
+    return named != failure ? named : declared(failure, method);
+  }
+
+  /** As {@link #of}, for a result that comes later, and so can fail with any exception. */
+  Throwable ofLater(Failed failure, Method method) {
+    Throwable named = ofClient.of(failure, any -> true);
+    return named != failure ? named : declared(failure, method);
+  }
+
+  private Throwable declared(Failed failure, Method method) {
     List<String> names = namesOf(failure);
     List<Class<?>> allowed = allowedBy(method, failure);
     String loss = null;
     for (String name : allowed.isEmpty() ? List.<String>of() : names) {
       Class<?> named = allowed.stream().filter(each -> each.getName().equals(name)).findFirst().orElse(null);
-      Class<?> type = named != null ? named : find(name);
+      Class<?> type = named != null ? named : classes.find(name);
       if (type == null) {
         loss = loss == null ? "this program lacks its class" : loss;
         continue;
@@ -75,8 +87,8 @@ final class OwnExceptions {
       }
       if (isTrue(best) && constructed == null && staysFailed(failure, allowed)) {
         if (warnings.size() < MOST && warnings.add(failure.type())) {
-          log.warn("A shared object has thrown {}, and the proxy throws Failed. To catch the class itself, get the "
-              + "proxy from blocking().remote, or declare that class and give it a constructor for a message", name);
+          log.warn("A shared object has thrown {}, and the proxy throws Failed. To catch the class itself, name it "
+              + "in objects.throwing, or get the proxy from blocking().remote", name);
         }
         return failure;
       } else if (isTrue(best) || constructed != null) {
@@ -104,15 +116,11 @@ final class OwnExceptions {
         .allMatch(each -> ExceptionCopy.constructed(each, failure, false) == null);
   }
 
-  /** Whether {@link #of} may read a class file, which an event loop must not. */
+  /** Whether {@link #ofLater} may read a class file, which an event loop must not. */
   boolean mayLoadClass(Failed failure, Method method) {
     List<Class<?>> allowed = allowedBy(method, failure);
-    return !allowed.isEmpty() && !found.containsKey(failure.type())
+    return ofClient.mayLoadClass(failure) || !allowed.isEmpty() && !classes.hasSearched(failure.type())
         && allowed.stream().noneMatch(each -> each.getName().equals(failure.type()));
-  }
-
-  private static List<String> namesOf(Failed failure) {
-    return Stream.concat(Stream.of(failure.type()), failure.superclasses().stream()).toList();
   }
 
   /** The classes that the proxy may throw, with their subclasses. A worker does not send the names of superclasses. */
@@ -121,18 +129,6 @@ final class OwnExceptions {
     return Stream.of(Stream.of(method.getExceptionTypes()).filter(each -> throwsAll || !each.isInstance(failure)),
         OF_JDK.stream().filter(each -> names.contains(each.getName())),
         Stream.ofNullable(throwsAll ? RuntimeException.class : null)).<Class<?>>flatMap(each -> each).toList();
-  }
-
-  /** Null if the caller has no such class. */
-  private Class<?> find(String name) {
-    if (!found.containsKey(name) && found.size() < MOST && CLASS_NAME.matcher(name).matches()) {
-      try {
-        found.put(name, Optional.of(Class.forName(name, false, loader)));
-      } catch (ClassNotFoundException | LinkageError absent) {
-        found.put(name, Optional.empty());
-      }
-    }
-    return found.getOrDefault(name, Optional.empty()).orElse(null);
   }
 
   private static boolean isTrue(ExceptionCopy copy) {
@@ -150,7 +146,7 @@ final class OwnExceptions {
   }
 
   private void warn(Failed failure, Class<?> thrown, String loss) {
-    if (loss != null && CLASS_NAME.matcher(failure.type()).matches() && warnings.size() < MOST
+    if (loss != null && ExceptionClasses.isName(failure.type()) && warnings.size() < MOST
         && warnings.add(failure.type())) {
       log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
           + "the class on both sides, a host of version 0.8 or later, fields that are transient or hold at most "

@@ -49,8 +49,10 @@ public record ProxyConversion(JavaType type, boolean takesListener, Function<Obj
     }
     if (reference == null && copy == null) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " travels by reference, but this "
-          + object.getClass().getName() + " is a local object; share it with SharedVerticle, and pass its proxy. Only "
-          + "a listener can stay local: an argument whose methods all return void or Future<Void>");
+          + object.getClass().getName() + " is a local object. Only a listener can stay local: an argument whose "
+          + "methods all return void or Future<Void>. Otherwise pass a proxy. On a node with a host, share it with "
+          + "SharedVerticle; in any other client, offer its class with Workers "
+          + "(docs/references.md#callbacks-that-return-a-value)");
     }
     return reference != null ? reference : copy.apply(object);
   }

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -179,6 +181,18 @@ class PassedProxiesTest extends WithHost {
   void aLocalObjectThatAnswersIsRefusedWithTheRemedy() {
     assertThat(failureOf(bell.ringFor(sound -> Future.succeededFuture(0)))).isInstanceOf(BadArguments.class)
         .hasMessageContaining("share it with SharedVerticle");
+  }
+
+  @Test
+  void aClientOfTheBridgeThatFollowsTheAdviceIsCalledBack() {
+    assertThat(failureOf(bell.ringFor(sound -> Future.succeededFuture(0))))
+        .hasMessageContainingAll("offer its class with Workers", "references.md#callbacks-that-return-a-value");
+    Workers workers = Workers.attach(objects);
+    await(workers.offer("Eardrum", Eardrum.class));
+    await(objects.host().create("Eardrum", Optional.of("own-ear"), DictValue.of()));
+    assertThat(await(bell.ringFor(objects.existing(Ear.class, "own-ear")))).isEqualTo(1);
+    assertThat(await(bell.ringFor(objects.existing(Ear.class, "own-ear")))).isEqualTo(2);
+    await(workers.close());
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.holdfast.client.blocking;
+package io.holdfast.client.exceptions;
 
 import io.holdfast.client.EarlierRules;
 import io.holdfast.error.HoldfastException.Failed;
@@ -8,24 +8,26 @@ import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An exception of one class, made from a failure.
  *
  * @param missing what differs from the original: the names of fields, or the message
  */
-record ExceptionCopy(Throwable made, List<String> missing) {
+@ApiStatus.Internal
+public record ExceptionCopy(Throwable made, List<String> missing) {
   private static final String MESSAGE = "its message";
   private static final String PRINTED = "what it needs to be logged";
 
   /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
-  static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
+  public static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
     ExceptionCopy copy = of(failure, keepsNull, message -> construct(type, message));
     return copy != null ? copy : of(failure, false, message -> construct(type));
   }
 
   /** Runs no constructor of a user's class. Null if that is impossible. */
-  static ExceptionCopy allocated(Class<?> type, Failed failure, boolean keepsNull) {
+  public static ExceptionCopy allocated(Class<?> type, Failed failure, boolean keepsNull) {
     return of(failure, keepsNull, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure)));
   }
 
@@ -73,7 +75,7 @@ record ExceptionCopy(Throwable made, List<String> missing) {
   }
 
   /** Calls what loggers and wrapping exceptions call. A class may override these, and use a field that is not sent. */
-  static boolean canBeLogged(Throwable made) {
+  public static boolean canBeLogged(Throwable made) {
     try {
       made.toString();
       made.getLocalizedMessage();
@@ -111,7 +113,7 @@ record ExceptionCopy(Throwable made, List<String> missing) {
     }
   }
 
-  Throwable causedBy(Failed failure) {
+  public Throwable causedBy(Failed failure) {
     try {
       return made.initCause(failure);
     } catch (IllegalStateException hasOne) {
