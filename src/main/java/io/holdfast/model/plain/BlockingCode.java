@@ -6,7 +6,9 @@ import io.holdfast.system.UsedMembers;
 import io.vertx.core.Future;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -38,6 +40,7 @@ public final class BlockingCode {
       + "|^java/sql/DriverManager|^(jakarta|javax)/persistence/EntityManager|/Jdbc(Template|Client)\\.");
   private static final Pattern HANDS_OFF = Pattern.compile("\\.(executeBlocking|supplyAsync|runAsync)\\("
       + "|Executor\\w*\\.(execute|submit)\\(|^java/lang/Thread\\.start");
+  private static final String LAMBDA = "^lambda\\$(.+)\\$\\d+$"; // names the method that contains it
   private static final List<Class<?>> SYNCHRONIZERS = List.of(BlockingQueue.class, Semaphore.class,
       CountDownLatch.class, CyclicBarrier.class, Phaser.class, Exchanger.class,
       java.util.concurrent.locks.Condition.class);
@@ -89,13 +92,37 @@ public final class BlockingCode {
   public boolean isSuspect(Object instance) {
     Set<String> harmless = lineage.stream().flatMap(each -> Stream.of(each.getDeclaredMethods()))
         .filter(BlockingCode::isInterruptible).map(Method::getName).collect(Collectors.toSet());
-    List<UsedMembers.MethodBody> bodies = lineage.stream().flatMap(each -> UsedMembers.byMethod(each).stream())
-        .filter(body -> !body.method().startsWith("<") && !harmless.contains(body.method().split("\\(")[0])).toList();
+    List<UsedMembers.MethodBody> bodies = bodiesOfCalls().stream().filter(body -> !harmless.contains(nameOf(body)))
+        .toList();
     List<String> used = bodies.stream().flatMap(body -> body.members().stream()).toList();
     return !lineage.isEmpty() && !(isKnown() ? blocks : guess()) && used.stream().noneMatch(HANDS_OFF.asPredicate())
         && (used.stream().anyMatch(BLOCKING_MEMBER.asPredicate().or(ALSO_SUSPECT.asPredicate()))
             || instance != null && lineage.stream().flatMap(each -> Stream.of(each.getDeclaredFields()))
                 .anyMatch(field -> holdsBlockingProxy(instance, field)));
+  }
+
+  /** Without the constructors, and without the static methods that no call reaches, such as {@code main}. */
+  private List<UsedMembers.MethodBody> bodiesOfCalls() {
+    List<UsedMembers.MethodBody> all = lineage.stream().flatMap(each -> UsedMembers.byMethod(each).stream())
+        .filter(body -> !body.method().startsWith("<")).toList();
+    Set<String> unreached = lineage.stream().flatMap(each -> Stream.of(each.getDeclaredMethods()))
+        .filter(each -> Modifier.isStatic(each.getModifiers()) && !each.isSynthetic()).map(Method::getName)
+        .collect(Collectors.toCollection(HashSet::new));
+    List<UsedMembers.MethodBody> reached;
+    do {
+      reached = all.stream().filter(body -> !unreached.contains(nameOf(body).replaceAll(LAMBDA, "$1"))).toList();
+    } while (unreached.removeAll(ownMembersIn(reached)));
+    return reached;
+  }
+
+  private Set<String> ownMembersIn(List<UsedMembers.MethodBody> bodies) {
+    Set<String> own = lineage.stream().map(each -> each.getName().replace('.', '/')).collect(Collectors.toSet());
+    return bodies.stream().flatMap(body -> body.members().stream()).map(member -> member.split("[.(]"))
+        .filter(parts -> own.contains(parts[0])).map(parts -> parts[1]).collect(Collectors.toSet());
+  }
+
+  private static String nameOf(UsedMembers.MethodBody body) {
+    return body.method().substring(0, body.method().indexOf('('));
   }
 
   /** Returns true only once, because a registered class may have many instances. */
