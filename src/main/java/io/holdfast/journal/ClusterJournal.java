@@ -60,11 +60,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The journal of a host of a cluster. Several hosts, the voters, keep the same log, and a record is stored when most of
@@ -97,6 +99,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   /** The leader's commit index when this voter first came close to it. Under load, it may never reach the latest. */
   private final AtomicLong replayGoal = new AtomicLong(Long.MAX_VALUE);
   private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
+  private final AtomicBoolean isNew; // a new log takes its first protocol, which is no upgrade
   private volatile JournalFile file;
   private volatile long bytes;
   private volatile Eraser eraser; // null until the start
@@ -123,6 +126,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
     disk = surroundings.disk(options, Protocol.OWN.least());
     lock = directory.lock();
     file = directory.file();
+    isNew = new AtomicBoolean(!file.begun());
     server = voter.apply(disk);
     handOver = new HandOver(server, disk.patient());
     repair = new LogRepair(disk, server, handOver, worker);
@@ -328,8 +332,12 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
 
   @Override
   public void raise(int protocol) {
-    if (current() instanceof LeaderTerm term && term.raise(protocol)) {
-      log.info("all hosts that vote read protocol {}, so the log is written in it from now on", protocol);
+    if (current() instanceof LeaderTerm term) {
+      boolean isFirst = isNew.getAndSet(false);
+      if (term.raise(protocol)) {
+        log.atLevel(isFirst ? Level.DEBUG : Level.INFO)
+            .log("all hosts that vote read protocol {}, so the log is written in it from now on", protocol);
+      }
     }
   }
 

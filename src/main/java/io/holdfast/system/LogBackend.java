@@ -3,7 +3,10 @@ package io.holdfast.system;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.layout.TTLLLayout;
 import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.FilterReply;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
@@ -15,7 +18,10 @@ public final class LogBackend {
   private LogBackend() {
   }
 
-  /** Lets a library log only its errors, unless the program has chosen a level for it, or logs more than INFO. */
+  /**
+   * Lets a library log only its errors, unless the program has chosen a level for it, or has asked for more than INFO.
+   * A Logback without any configuration logs DEBUG, but nobody has asked for that.
+   */
   public static void quieten(String library) {
     if (isLogback()) {
       Logback.quieten(library);
@@ -36,7 +42,7 @@ public final class LogBackend {
   }
 
   /** A class of its own, so that it is not loaded without Logback. */
-  private static final class Logback extends TurboFilter {
+  static final class Logback extends TurboFilter {
     private final Runnable action;
 
     private Logback(Runnable action) {
@@ -44,10 +50,21 @@ public final class LogBackend {
     }
 
     static void quieten(String library) {
-      Logger logger = ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(library);
-      if (logger.getLevel() == null && logger.isWarnEnabled() && !logger.isDebugEnabled()) {
+      quieten((LoggerContext) LoggerFactory.getILoggerFactory(), library);
+    }
+
+    static void quieten(LoggerContext logs, String library) {
+      Logger logger = logs.getLogger(library);
+      if (logger.getLevel() == null && logger.isWarnEnabled() && (!logger.isDebugEnabled() || isUnconfigured(logs))) {
         logger.setLevel(Level.ERROR);
       }
+    }
+
+    /** Only Logback's fallback lays lines out with this class. */
+    private static boolean isUnconfigured(LoggerContext logs) {
+      return logs.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("console") instanceof OutputStreamAppender<?> console
+          && console.getEncoder() instanceof LayoutWrappingEncoder<?> encoder
+          && encoder.getLayout() instanceof TTLLLayout;
     }
 
     static Runnable beforeEachLine(Runnable action) {
