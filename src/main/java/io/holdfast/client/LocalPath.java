@@ -66,7 +66,7 @@ final class LocalPath implements CallPath, Session.Attachment {
 
   @Override
   public boolean isClosed() {
-    return Host.of(host.vertx()).filter(host::equals).isEmpty();
+    return host.isStopped();
   }
 
   @Override

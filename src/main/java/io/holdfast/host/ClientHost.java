@@ -10,7 +10,8 @@ import org.jetbrains.annotations.ApiStatus;
  * way of a host that the program starts later. Thread-safe.
  *
  * <p>While it waits for a leader, nobody has a session in it, so it stops and the clients get the later host. Once it
- * serves, it {@link Host#takeOver becomes} that host, so that sessions and calls continue.
+ * serves, it {@link Host#takeOver becomes} that host, so that sessions and calls continue. If that host is a voter,
+ * this one {@link VertxHost#setGuestAside runs beside it}.
  */
 @ApiStatus.Internal
 public final class ClientHost {
@@ -36,7 +37,7 @@ public final class ClientHost {
     return serving.future();
   }
 
-  /** Completes after {@link #serving}, or once no node is found to have a host: this program may start one. */
+  /** Completes after {@link #serving}, or once the cluster is found to lack a host that this program may start. */
   public Future<Void> searched() {
     return searched.future();
   }

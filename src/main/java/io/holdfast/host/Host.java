@@ -175,6 +175,7 @@ public final class Host implements Shareable {
   private final Partitions partitions;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
+  private volatile boolean isStopped;
   private final StandingObjects standing = new StandingObjects();
   private final MemoryRelief reliefs = new MemoryRelief();
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
@@ -460,6 +461,35 @@ public final class Host implements Shareable {
       idleChore = dropIdleRegularly();
       return null;
     }).compose(adopted -> address.openToOtherNodes()).compose(open -> recipeObjects.open()).map(this);
+  }
+
+  /** Whether this host has no secret, and reaches voters over the application's event bus. */
+  boolean isGuest() {
+    return directory instanceof ClusterDirectory cluster && cluster.isGuest();
+  }
+
+  /** Leaves this Vert.x instance to another host, and serves only the clients that it has. */
+  void stepAside() {
+    VertxHost.of(vertx).leave(this);
+    address.takeMessagesOfThisNode(false);
+    ignoreCloseOfVertx();
+  }
+
+  /** Undoes {@link #stepAside}. Returns false if Vert.x is closing, or has a host. */
+  boolean stepBack() {
+    if (((VertxInternal) vertx).closeFuture().isClosed() || !VertxHost.of(vertx).enter(this)) {
+      return false;
+    }
+    ((VertxInternal) vertx).addCloseHook(closeHook);
+    types.recipes().attach(recipeObjects);
+    address.takeMessagesOfThisNode(true);
+    return true;
+  }
+
+  /** Whether its {@link #stop} has begun. */
+  @ApiStatus.Internal
+  public boolean isStopped() {
+    return isStopped;
   }
 
   /** This host for another verticle, as soon as it has started. */
@@ -1073,6 +1103,7 @@ public final class Host implements Shareable {
   }
 
   private Future<Void> end() {
+    isStopped = true;
     VertxHost.of(vertx).leave(this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
     return new StopSteps()

@@ -154,7 +154,8 @@ public final class HostOptions {
     return this;
   }
 
-  boolean hasChosenJournal() {
+  @ApiStatus.Internal
+  public boolean hasChosenJournal() {
     return hasChosenJournal;
   }
 

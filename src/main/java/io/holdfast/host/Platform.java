@@ -9,6 +9,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.link.Transport;
 import io.holdfast.host.network.ClusterNetwork;
 import io.holdfast.host.network.CoreThread;
+import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.host.network.ManagerMembers;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
@@ -52,7 +53,7 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(
         vertx.isClustered() ? BusTransport.readingContext(internal) : internal.createEventLoopContext());
     return real(clock, hasLinks ? Optional.of(withLinks(internal, journal))
-        : hasHazelcast ? onEventBus(internal)
+        : hasHazelcast ? onEventBus(internal, clock, isDurable)
         : vertx.isClustered() ? withOtherManager(internal, clock, isDurable) : Optional.empty());
   }
 
@@ -81,10 +82,17 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     return new Network(member.getNodeId(), network.members(), network);
   }
 
-  private static Optional<Network> onEventBus(VertxInternal vertx) {
+  private static Optional<Network> onEventBus(VertxInternal vertx, Scheduler clock, boolean isDurable) {
     String nodeId = vertx.clusterManager().getNodeId();
-    return Cluster.memberOf(vertx).map(member -> new Network(nodeId, new ClusterMembers(vertx, member),
-        new BusTransport(vertx, nodeId)));
+    return Cluster.memberOf(vertx).<Membership>map(member -> new ClusterMembers(vertx, member))
+        .map(members -> isDurable || vertx.clusterManager() instanceof HazelcastMember
+            ? new Network(nodeId, members, new BusTransport(vertx, nodeId)) : asGuest(vertx, clock, members));
+  }
+
+  private static Network asGuest(VertxInternal vertx, Scheduler clock, Membership members) {
+    String nodeId = vertx.clusterManager().getNodeId();
+    GuestNetwork network = new GuestNetwork(vertx, clock, nodeId, members);
+    return new Network(nodeId, network.members(), network);
   }
 
   /** A journal on disk belongs to one host, which therefore stays alone. */
@@ -93,8 +101,7 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
       HostStart.warnOfSharingNothing();
       return Optional.empty();
     }
-    String nodeId = vertx.clusterManager().getNodeId();
-    return Optional.of(new Network(nodeId, new ManagerMembers(vertx, clock), new BusTransport(vertx, nodeId)));
+    return Optional.of(asGuest(vertx, clock, new ManagerMembers(vertx, clock)));
   }
 
   /** An id that nobody can guess. */

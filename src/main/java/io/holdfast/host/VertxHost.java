@@ -145,6 +145,26 @@ public final class VertxHost implements Shareable {
         .map(free -> ofClients());
   }
 
+  /**
+   * Makes room for a host with the cluster's secret, if clients already call the voters as guests. Their host cannot
+   * become a voter, so it keeps running beside that one, with their sessions and calls. Call it after {@link #makeWay}.
+   *
+   * @return the step to take when the other host has stopped; empty if there are no such clients
+   */
+  public Optional<Supplier<Future<?>>> setGuestAside() {
+    ClientHost ofGuest = clients.get();
+    return ofClients().filter(Host::isGuest).map(guest -> {
+      guest.stepAside();
+      return () -> {
+        if (!guest.stepBack()) {
+          return guest.stop();
+        }
+        clients.set(ofGuest);
+        return Future.succeededFuture();
+      };
+    });
+  }
+
   /** The host, if a client has started it and nobody has taken it over. */
   Optional<Host> ofClients() {
     return Optional.ofNullable(clients.get()).flatMap(waiting -> host().filter(waiting::owns))

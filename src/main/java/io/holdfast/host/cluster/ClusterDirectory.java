@@ -57,6 +57,8 @@ public final class ClusterDirectory implements Directory {
   private static final long WARN_WHILE_STARTING_MS = 60_000;
   private static final long LAST_ANSWERS_MS = 500;
   private static final long ANSWERS_POLL_MS = 5;
+  private static final String ONLY_NEW_VOTERS = "A node without a host reaches only voters that are in its Vert.x "
+      + "cluster and have Holdfast 0.9 or later. To reach others, deploy a HostVerticle with their secret here.";
 
   private final ReplicatedLog log; // of partition 0; null if this node cannot vote
   private final Membership members;
@@ -188,11 +190,16 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
     division.look();
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
-    if (leadership.leader() != null && peers.haveMet() && warnIfLasting(obstacle()).isEmpty()) {
+    if (leadership.leader() != null && hasMetEnough() && warnIfLasting(obstacle()).isEmpty()) {
       classes.started();
       firstVoters.started();
       ready.tryComplete();
     }
+  }
+
+  /** A guest needs only the voters, and their nodes never answer as members of the Vert.x cluster. */
+  private boolean hasMetEnough() {
+    return peers.haveMet() || peers.isGuest();
   }
 
   /**
@@ -233,9 +240,17 @@ public final class ClusterDirectory implements Directory {
     return classes.whyNotReady();
   }
 
-  /** Whether all members are programs, and none has started a host for objects. Call it on the core's thread. */
+  /**
+   * Whether all members are programs, and the cluster may be waiting for a host that this one has yet to start: as its
+   * first host, or for a quorum. Call it on the core's thread.
+   */
   public boolean awaitsFirstHost() {
-    return members.areAllPlain() && peers.haveMet() && !peers.haveMetVoter() && otherHosts().isEmpty();
+    return peers.isGuest() || members.areAllPlain() && peers.haveMet() && otherHosts().isEmpty();
+  }
+
+  /** See {@link Peers#isGuest}. On any thread. */
+  public boolean isGuest() {
+    return peers.isGuest();
   }
 
   /** What this node waits for before it is ready, and what to do. Call it on the core's thread. */
@@ -243,15 +258,16 @@ public final class ClusterDirectory implements Directory {
     Optional<String> progress = progress();
     if (progress.isPresent()) {
       return "It is " + progress.get() + ".";
-    } else if (!peers.haveMet()) {
+    } else if (peers.isGuest() && leadership.leader() == null) {
+      return "It has found voters, and waits for their leader. Start a quorum of them. " + ONLY_NEW_VOTERS;
+    } else if (!hasMetEnough()) {
       return "It waits for the other members of the cluster to say whether they run Holdfast.";
     } else if (log != null || peers.haveMetVoter()) {
       return Optional.of(control.status()).filter(status -> !status.available()).map(ClusterStatus::summary)
           .orElse("It waits until it has " + (layout().isDivided() ? "its partitions." : "all objects."));
     }
     return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
-        ? "Deploy a SharedVerticle or a HostVerticle, or call Host.start, on any node. If the other nodes have a "
-            + "HostVerticle with cluster.address, deploy one on this node, too."
+        ? "Deploy a SharedVerticle or a HostVerticle, or call Host.start, on any node. " + ONLY_NEW_VOTERS
         : "Start one with 'holdfast serve --cluster', with the same secret and addresses.");
   }
 

@@ -37,7 +37,7 @@ final class Layouts {
     this.hasClass = hasClass;
     this.change = change;
     link.answer(Exchange.class, (from, said) -> {
-      adopt(PartitionLayout.of(said.layout));
+      adopt(from, said.layout);
       return Future.succeededFuture(current.toValue());
     });
   }
@@ -75,7 +75,13 @@ final class Layouts {
   }
 
   private Future<?> exchange(String node) {
-    return link.ask(node, new Exchange(current.toValue())).onSuccess(its -> adopt(PartitionLayout.of(its)));
+    return link.ask(node, new Exchange(current.toValue())).onSuccess(its -> adopt(node, its));
+  }
+
+  private void adopt(String from, Value layout) {
+    if (!link.isGuest(from)) {
+      adopt(PartitionLayout.of(layout));
+    }
   }
 
   void met(String node, Peer said) {
@@ -86,6 +92,6 @@ final class Layouts {
 
   /** Whether no node has spoken of a later version. */
   boolean isLatest() {
-    return peers.those(peer -> peer.share().layout() > current.version()).isEmpty();
+    return peers.those(peer -> peer.share().layout() > current.version()).stream().allMatch(link::isGuest);
   }
 }

@@ -40,6 +40,10 @@ public interface Membership {
   default void met(String voter, String host, int port) {
   }
 
+  /** Says whether a node without a secret shall look for the voters on its event bus. */
+  default void seekVoters(boolean isWanted) {
+  }
+
   /** Whether the node was started as a host of a cluster without a log. */
   default boolean isWithoutLog(String node) {
     return false;

@@ -50,6 +50,7 @@ final class OldestLeads {
 
   /** Tells the replica what a log would. */
   void look(Replica replica) {
+    members.seekVoters(seeksVoters());
     boolean shouldLead = !hasResigned && applies() && isOldest();
     if (shouldLead && term == null && peers.haveMet()) {
       term = new Term(0, List.of());
@@ -64,6 +65,15 @@ final class OldestLeads {
       replica.disown();
       replica.begin();
     }
+  }
+
+  /**
+   * A node follows the voters of its Vert.x cluster, if there are any. But a host that was told to keep its objects in
+   * memory has a cluster of its own beside them, and the nodes that find it leading stay with it.
+   */
+  private boolean seeksVoters() {
+    return peers.haveMetVoter()
+        || !options.hasChosenJournal() && peers.haveAskedAround() && peers.claimants().isEmpty();
   }
 
   /** This host stops, and never leads again. */

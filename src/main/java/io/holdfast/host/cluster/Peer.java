@@ -102,6 +102,11 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return !cluster.isEmpty();
   }
 
+  /** Whether it says anything that only a node with a log can say. */
+  boolean speaksAsVoter() {
+    return canVote() || hasLog() || hasVoted || written != 0 || consents || share.isMember();
+  }
+
   /** Whether it votes, or may be given a partition. */
   boolean mayLead() {
     return hasLog() || canVote() && share.isMember();

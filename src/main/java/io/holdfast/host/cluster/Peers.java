@@ -110,6 +110,7 @@ final class Peers {
   private volatile long resumedUntilMs = Long.MIN_VALUE;
   private volatile boolean isLeaving;
   private List<?> told = List.of(); // what the others know of this host
+  private String visited = ""; // the id of the cluster whose guest this node is
   private volatile String refusal; // why this host may not take part; null if it may
 
   /** Each side says what it is, as a {@link Peer}. */
@@ -246,7 +247,8 @@ final class Peers {
 
   /** Returns what it has said. */
   Peer met(String node, Peer said) {
-    if (!mayBeThere(node) || said.hasLog() && refusal(said.cluster()).isPresent()) {
+    if (!mayBeThere(node) || link.isGuest(node) && said.speaksAsVoter()
+        || said.hasLog() && refusal(said.cluster()).isPresent()) {
       return said;
     } else if (log != null && said.written() > Protocol.OWN.latest()) {
       refusal = "version " + said.version() + " has written the objects of this cluster, and this version, "
@@ -255,7 +257,8 @@ final class Peers {
     }
     boolean isNew = !nodes.containsKey(node);
     if (isNew) {
-      those(earlier -> earlier.address().equals(said.address())).forEach(this::left); // the host was started again
+      those(earlier -> earlier.address().equals(said.address())).stream() // the host was started again
+          .filter(earlier -> link.isGuest(earlier) == link.isGuest(node)).forEach(this::left);
       logger.info("the host at {} is in the cluster", said.address());
     }
     nodes.put(node, said);
@@ -294,7 +297,9 @@ final class Peers {
 
   /** Why a node with the log of that cluster does not belong to this one; empty if it does. */
   Optional<String> refusal(String cluster) {
-    if (log == null || !log.isVoter() && !log.hasVoted() || log.cluster().equals(cluster)) {
+    if (log == null) {
+      return refusalOfGuest(cluster);
+    } else if (!log.isVoter() && !log.hasVoted() || log.cluster().equals(cluster)) {
       return Optional.empty();
     }
     refusal = "the data directories of two hosts belong to different clusters, " + log.cluster() + " and " + cluster
@@ -303,6 +308,23 @@ final class Peers {
       logger.warn(refusal);
     }
     return Optional.of(refusal);
+  }
+
+  /** No secret tells a guest which cluster is its own. So it keeps the first, or a repeated call could run in two. */
+  private Optional<String> refusalOfGuest(String cluster) {
+    if (visited.isEmpty() && members.areAllPlain()) {
+      visited = cluster;
+    }
+    if (visited.isEmpty() || visited.equals(cluster)) {
+      return Optional.empty();
+    }
+    String why = "this node uses the Holdfast cluster " + visited + ", and ignores "
+        + (cluster.isEmpty() ? "the hosts without a log" : "the cluster " + cluster) + " on the same event bus. To "
+        + "change its cluster, restart it while only the wanted one runs, or deploy a HostVerticle on it";
+    if (otherClusters.add(cluster)) {
+      logger.warn(why);
+    }
+    return Optional.of(why);
   }
 
   /** Why this host may not take part; empty if it may. */
@@ -320,6 +342,16 @@ final class Peers {
     int mostLooks = asked.stream().allMatch(isKnown) || hasWaitedLongEnough() ? LOOKS_FOR_STRANGERS : MOST_LOOKS;
     return (members.hasSearched() || hasWaitedLongEnough()) && members.nodes().stream().allMatch(node ->
         node.equals(nodeId) || isKnown.test(node) || looks - foundAt.getOrDefault(node, looks) > mostLooks);
+  }
+
+  /** Whether the first greetings are answered or have failed. Unlike {@link #haveMet}, it gives strangers no time. */
+  boolean haveAskedAround() {
+    return looks > 0 && asked.isEmpty() || looks > LOOKS_TO_DOUBT;
+  }
+
+  /** Whether this node has no secret, and has met voters on its event bus. */
+  boolean isGuest() {
+    return log == null && haveMetVoter() && members.areAllPlain();
   }
 
   boolean hasWaitedLongEnough() {
@@ -401,7 +433,7 @@ final class Peers {
   /** The nodes that say that they lead. */
   List<String> claimants() {
     return nodes.entrySet().stream().filter(each -> each.getKey().equals(each.getValue().owner()))
-        .map(Map.Entry::getKey).toList();
+        .map(Map.Entry::getKey).filter(node -> !link.isGuest(node)).toList();
   }
 
   /** What a voter has said last before it left; empty if it is there, or never was. */

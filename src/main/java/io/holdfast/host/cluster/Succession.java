@@ -183,7 +183,8 @@ final class Succession {
   /** Repeated if a message is lost: the node may follow this one already, and then nothing else has it answer. */
   private Future<Void> introduce(String node, long term, boolean isLate) {
     return tell(node, term, isLate).onFailure(e -> clock.run(() -> {
-      boolean mayMeetRival = copy.log() == null && e instanceof Unavailable;
+      boolean mayMeetRival = link.isGuest(node) || copy.log() == null && (e instanceof Unavailable
+          || e instanceof Denied);
       if (peers.all().containsKey(node) && !node.equals(latestLeader) && !mayMeetRival) { // else that is no surprise
         logger.warn("node {} did not accept this host as the {}: {}", node, leadership.partition() == 0 ? "owner"
             : "leader of partition " + leadership.partition(), e.getMessage());

@@ -24,12 +24,19 @@ public final class BusTransport implements Transport {
   private static final Logger log = LoggerFactory.getLogger(BusTransport.class);
 
   private final EventBus bus;
+  private final String prefix;
   private final String nodeId;
   private final DeliveryOptions fromHere;
   private MessageConsumer<Buffer> consumer;
 
   public BusTransport(Vertx vertx, String nodeId) {
+    this(vertx, ADDRESS_PREFIX, nodeId);
+  }
+
+  /** The same at addresses with another beginning. */
+  public BusTransport(Vertx vertx, String prefix, String nodeId) {
     bus = vertx.eventBus();
+    this.prefix = prefix;
     this.nodeId = nodeId;
     fromHere = new DeliveryOptions().addHeader(FROM_HEADER, nodeId);
   }
@@ -55,7 +62,7 @@ public final class BusTransport implements Transport {
   @Override
   public Future<Void> listen(BiConsumer<String, Buffer> receiver) {
     MessageConsumer<Buffer> before = consumer;
-    consumer = bus.consumer(ADDRESS_PREFIX + nodeId, message -> {
+    consumer = bus.consumer(prefix + nodeId, message -> {
       String from = message.headers().get(FROM_HEADER);
       if (from == null || message.body() == null) {
         log.warn("{}: a message without sender or body was dropped", nodeId);
@@ -70,13 +77,13 @@ public final class BusTransport implements Transport {
 
   @Override
   public Future<Void> send(String node, Buffer message) {
-    return bus.<Buffer>sender(ADDRESS_PREFIX + node, fromHere).write(message).recover(e -> Future.failedFuture(
+    return bus.<Buffer>sender(prefix + node, fromHere).write(message).recover(e -> Future.failedFuture(
         e instanceof ConnectException && !(e instanceof ConnectTimeoutException) ? new Refused(e.getMessage()) : e));
   }
 
   /** Completes when the node has got all that was sent before. Hosts of versions 0.2 and 0.3 do not answer. */
   public Future<Void> flush(String node) {
-    return bus.request(ADDRESS_PREFIX + node, Buffer.buffer(), fromHere).mapEmpty();
+    return bus.request(prefix + node, Buffer.buffer(), fromHere).mapEmpty();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.holdfast.host.link;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -187,6 +188,11 @@ public final class NodeLink {
     return transport.isSilent(node);
   }
 
+  /** See {@link Transport#isGuest}. */
+  public boolean isGuest(String node) {
+    return transport.isGuest(node);
+  }
+
   /** That node leads the partition now, so the others may not answer. @param all see {@link RemoteNode#moved} */
   public void leaderIs(int partition, String leader, boolean all) {
     nodes.forEach((node, remote) -> {
@@ -244,7 +250,10 @@ public final class NodeLink {
 
   private boolean answer(String from, Call call) {
     Topic topic = call.target().name().isEmpty() ? topics.get(call.operation()) : null;
-    if (topic != null) {
+    if (topic != null && isGuest(from) && !GuestRights.allow(call.operation())) {
+      call.fail(new Denied("only a node with the cluster's secret may send '" + call.operation() + "'; deploy a "
+          + "HostVerticle of this cluster on that node"));
+    } else if (topic != null) {
       clock.run(() -> answer(from, call, topic));
     }
     return topic != null;

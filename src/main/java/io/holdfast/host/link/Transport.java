@@ -31,6 +31,14 @@ public interface Transport {
     return false;
   }
 
+  /**
+   * Whether the node is a guest: it has not shown the cluster's secret, and only shares the application's event bus
+   * with this one. Callable from any thread.
+   */
+  default boolean isGuest(String node) {
+    return false;
+  }
+
   /** Stops to listen. */
   Future<Void> close();
 

@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * Hazelcast has found a voter that no address led to. Runs on the core's thread, but for what the interfaces allow.
  *
  * <p>On a Vert.x instance that the application has made, a node has only its links. That event bus does not know the
- * cluster's secret, so it carries nothing between hosts but the addresses of {@link BusDiscovery}.
+ * cluster's secret, so it carries nothing between hosts but the addresses of {@link BusDiscovery}. Its nodes without
+ * the secret are guests, which have {@link BusLinks}.
  */
 @ApiStatus.Internal
 public final class ClusterNetwork implements Transport {
@@ -51,7 +52,7 @@ public final class ClusterNetwork implements Transport {
   private static final int TICKS_TO_HAZELCAST = 40;
   private static final long LONGEST_SWITCH_MS = 2_000;
   /** So many may wait for one node. */
-  private static final long MOST_BYTES = Math.max(4L * Outbox.LONGEST_FRAME, Runtime.getRuntime().maxMemory() / 8);
+  static final long MOST_BYTES = Math.max(4L * Outbox.LONGEST_FRAME, Runtime.getRuntime().maxMemory() / 8);
   private static final int MOST_GONE = 1_000;
 
   private final CoreThread clock;
@@ -59,6 +60,7 @@ public final class ClusterNetwork implements Transport {
   private final ClusterOptions options;
   private final HazelcastMember hazelcast; // null if this node has only links
   private final BusDiscovery discovery; // null unless the application has a clustered event bus of its own
+  private final BusLinks guests; // likewise
   private final ClusterJournal journal; // null if this node has no log
   private final String nodeId;
   private final String address;
@@ -99,6 +101,10 @@ public final class ClusterNetwork implements Transport {
     places = new Places(options);
     discovery = hazelcast == null && clock.vertx.isClustered()
         ? new BusDiscovery(clock, busThread, options.getName(), places) : null;
+    guests = discovery == null ? null : new BusLinks(clock.vertx, clock,
+        new ContextClock(BusTransport.readingContext(clock.vertx)),
+        new Greeting(nodeId, nodeId, address, "", "", "", new NodeTraits(Map.of())), this::mayBeGuest, MOST_BYTES,
+        new GuestEvents());
     bus = new BusTransport(clock.vertx, nodeId);
     watch = new BusWatch(clock::nowMs);
   }
@@ -113,6 +119,10 @@ public final class ClusterNetwork implements Transport {
     receiver = next;
     Future<Void> registered = hazelcast == null ? Future.succeededFuture() : onBusThread(() ->
         bus.listen((node, message) -> clock.run(() -> receivedOnBus(node, message))));
+    if (guests != null) { // voters do not wait for the cluster manager
+      guests.listen().onFailure(e -> log.warn("nodes without a host may not reach this one, because the event bus "
+          + "has not registered its address ({}); check the cluster manager, and restart this node", e.toString()));
+    }
     return !isFirst ? registered : clock.blocking(this::makeLinks).compose(made -> {
       open(made);
       return registered;
@@ -199,7 +209,7 @@ public final class ClusterNetwork implements Transport {
     Link link = linkTo(node);
     Throwable why = link == null ? gone.get(node) : null;
     if (link != null) {
-      return links.send(link, message);
+      return isGuest(node) ? guests.send(link, message) : links.send(link, message);
     } else if (why != null || hazelcast == null || hazelcast.getHazelcastInstance() == null) {
       return Future.failedFuture(why != null ? why : new IOException("there is no link to it"));
     }
@@ -208,7 +218,16 @@ public final class ClusterNetwork implements Transport {
   }
 
   private Link linkTo(String node) {
-    return links == null ? null : links.to(node);
+    return isGuest(node) ? guests.to(node) : links == null ? null : links.to(node);
+  }
+
+  @Override
+  public boolean isGuest(String node) {
+    return guests != null && guests.hasMet(node);
+  }
+
+  private boolean mayBeGuest(String node) {
+    return links != null && !node.equals(nodeId) && links.to(node) == null && !gone.containsKey(node);
   }
 
   /** What comes on the bus after the link has brought something is late, and would break the order. */
@@ -238,6 +257,7 @@ public final class ClusterNetwork implements Transport {
     return new StopSteps().run(() -> ticker.stop()).run(() -> Optional.ofNullable(links).ifPresent(Links::close))
         .await(() -> onBusThread(bus::close))
         .await(() -> discovery == null ? Future.succeededFuture() : discovery.close())
+        .await(() -> guests == null ? Future.succeededFuture() : clock.ask(guests::close))
         .await(() -> members == null ? Future.succeededFuture() : members.close().otherwiseEmpty()).done();
   }
 
@@ -245,6 +265,9 @@ public final class ClusterNetwork implements Transport {
     @Override
     public void begun(Link link) {
       gone.remove(link.other.node());
+      if (guests != null) {
+        guests.forget(link.other.node());
+      }
       if (onBus.remove(link.other.node())) {
         link.hold(true);
         clock.atMost(LONGEST_SWITCH_MS, onBusThread(() -> bus.flush(link.other.node())))
@@ -265,12 +288,29 @@ public final class ClusterNetwork implements Transport {
     }
   }
 
+  private final class GuestEvents implements Links.LinkEvents {
+    @Override
+    public void begun(Link link) {
+      changed.run();
+    }
+
+    @Override
+    public void ended(String node, Throwable why) {
+      changed.run();
+    }
+
+    @Override
+    public void received(String node, Buffer message) {
+      receiver.accept(node, message);
+    }
+  }
+
   private final class Found implements Membership {
     @Override
     public List<String> nodes() {
       return Stream.of(members == null ? List.<String>of() : members.nodes(), List.of(nodeId),
-          links == null ? List.<String>of() : links.nodes()).flatMap(List::stream).distinct()
-          .filter(node -> !gone.containsKey(node)).toList();
+          links == null ? List.<String>of() : links.nodes(), guests == null ? List.<String>of() : guests.nodes())
+          .flatMap(List::stream).distinct().filter(node -> !gone.containsKey(node)).toList();
     }
 
     @Override

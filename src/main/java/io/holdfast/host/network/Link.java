@@ -33,7 +33,7 @@ final class Link {
   /** The number of the latest message that has arrived. */
   long received;
   private final long mostBytes;
-  private final List<LinkSocket> sockets = new ArrayList<>(); // one of each dialer at most; the last is in use
+  private final List<LinkConnection> sockets = new ArrayList<>(); // one of each dialer at most; the last is in use
   private final Deque<Numbered> unconfirmed = new ArrayDeque<>();
   private final Deque<Numbered> unwritten = new ArrayDeque<>();
   private long bytes; // of both
@@ -54,18 +54,18 @@ final class Link {
   // ---------------------------------------------------------------- connections
 
   /** Both nodes may dial at the same moment. Then both connections stay, and each node writes to either. */
-  void add(LinkSocket socket) {
-    List<LinkSocket> replaced = sockets.stream().filter(each -> each.isDialer == socket.isDialer).toList();
+  void add(LinkConnection socket) {
+    List<LinkConnection> replaced = sockets.stream().filter(each -> each.isDialer() == socket.isDialer()).toList();
     sockets.removeAll(replaced);
     sockets.add(socket);
-    replaced.forEach(LinkSocket::close);
+    replaced.forEach(LinkConnection::close);
     silentTicks = 0;
     ticksWithoutSocket = 0;
     hasDelivered = false;
     writeAgain();
   }
 
-  void remove(LinkSocket socket) {
+  void remove(LinkConnection socket) {
     boolean wasInUse = socket == inUse();
     sockets.remove(socket);
     if (wasInUse) {
@@ -73,7 +73,7 @@ final class Link {
     }
   }
 
-  private LinkSocket inUse() {
+  private LinkConnection inUse() {
     return sockets.isEmpty() ? null : sockets.get(sockets.size() - 1);
   }
 
@@ -88,10 +88,10 @@ final class Link {
 
   /** Silence is counted in ticks, so that a node that was paused itself does not take the others for dead. */
   void tick() {
-    silentTicks = sockets.stream().mapToInt(each -> each.silentTicks).min().orElse(silentTicks + 1);
+    silentTicks = sockets.stream().mapToInt(LinkConnection::silentTicks).min().orElse(silentTicks + 1);
     ticksWithoutSocket = sockets.isEmpty() ? ticksWithoutSocket + 1 : 0;
     if (!isSilent()) {
-      sockets.stream().filter(each -> each.silentTicks > TICKS_TO_DOUBT).toList().forEach(LinkSocket::close);
+      sockets.stream().filter(each -> each.silentTicks() > TICKS_TO_DOUBT).toList().forEach(LinkConnection::close);
     }
     beat();
   }
@@ -106,23 +106,23 @@ final class Link {
 
   /** Messages may keep the connection full for long. Then the heartbeat goes before the next. */
   private void beat() {
-    owesHeartbeat = inUse() != null && !inUse().channel.isWritable();
+    owesHeartbeat = inUse() != null && !inUse().isWritable();
     tell(Kind.HEARTBEAT, EMPTY);
   }
 
   /** Sends a frame that need not arrive, because another one will follow. */
   void tell(Kind kind, Buffer body) {
-    List.copyOf(sockets).stream().filter(each -> each.channel.isWritable())
+    List.copyOf(sockets).stream().filter(LinkConnection::isWritable)
         .forEach(each -> each.write(kind, received, body));
   }
 
   /** @param why for the messages that were never written */
   void end(Throwable why) {
-    List<LinkSocket> open = List.copyOf(sockets);
+    List<LinkConnection> open = List.copyOf(sockets);
     List<Numbered> lost = List.copyOf(unwritten);
     sockets.clear();
     unwritten.clear();
-    open.forEach(LinkSocket::close);
+    open.forEach(LinkConnection::close);
     lost.forEach(message -> message.written.tryFail(why));
   }
 
@@ -159,10 +159,10 @@ final class Link {
   }
 
   void write() {
-    if (owesHeartbeat && inUse() != null && inUse().channel.isWritable()) {
+    if (owesHeartbeat && inUse() != null && inUse().isWritable()) {
       beat();
     }
-    while (!isHeld && !unwritten.isEmpty() && inUse() != null && inUse().channel.isWritable()) {
+    while (!isHeld && !unwritten.isEmpty() && inUse() != null && inUse().isWritable()) {
       Numbered next = unwritten.poll();
       unconfirmed.add(next);
       next.written.tryComplete();

@@ -35,7 +35,7 @@ import javax.net.ssl.SSLException;
  *     {@link Greeting}, and answers with its own.
  * </ol>
  */
-final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> {
+final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> implements LinkConnection {
   /** A message has frames of one batch, and then one of any length. */
   static final int LONGEST_BYTES = Outbox.LONGEST_FRAME + (1 << 20);
   private static final int QUESTION = 0x48464c31;
@@ -75,8 +75,8 @@ final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> {
   Greeting other;
   /** Only the dialer knows it: for how long the other side had run when it answered; -1 if it has not. */
   long otherAgeMs = -1;
-  int silentTicks;
   private final SocketEvents events;
+  private int silentTicks;
   private int ticks;
   private boolean hasTls;
   private boolean hasOtherSecret;
@@ -170,14 +170,31 @@ final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> {
     return hasOtherSecret;
   }
 
-  void write(Kind kind, long number, Buffer body) {
+  @Override
+  public boolean isDialer() {
+    return isDialer;
+  }
+
+  @Override
+  public int silentTicks() {
+    return silentTicks;
+  }
+
+  @Override
+  public boolean isWritable() {
+    return channel.isWritable();
+  }
+
+  @Override
+  public void write(Kind kind, long number, Buffer body) {
     channel.write(channel.alloc().buffer(Integer.BYTES + HEAD_BYTES).writeInt(HEAD_BYTES + body.length())
         .writeByte(kind.ordinal()).writeLong(number), channel.voidPromise());
     channel.writeAndFlush(((BufferInternal) body).getByteBuf(), channel.voidPromise());
   }
 
   /** At once: the goodbye of TLS would wait if the network is cut. */
-  void close() {
+  @Override
+  public void close() {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null) {
       first.close();

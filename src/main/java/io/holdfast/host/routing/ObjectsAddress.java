@@ -87,9 +87,18 @@ public final class ObjectsAddress {
   }
 
   public Future<Void> open() {
-    vertx.eventBus().addOutboundInterceptor(shortcut);
+    takeMessagesOfThisNode(true);
     listen(ownSessions, this::receiveSession);
     return ownsObjects ? openToOtherNodes() : registered();
+  }
+
+  /** Only one host of a node may do that, or a published call would run twice. */
+  public void takeMessagesOfThisNode(boolean isOn) {
+    if (isOn) {
+      vertx.eventBus().addOutboundInterceptor(shortcut);
+    } else {
+      vertx.eventBus().removeOutboundInterceptor(shortcut);
+    }
   }
 
   /** Takes the messages of nodes without Holdfast, as each host that owns objects does. */
@@ -117,7 +126,7 @@ public final class ObjectsAddress {
   }
 
   public Future<Void> close() {
-    vertx.eventBus().removeOutboundInterceptor(shortcut);
+    takeMessagesOfThisNode(false);
     return Future.join(consumers.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 
