@@ -35,6 +35,7 @@ public final class ClusterOptions {
   private OptionalInt logPort = OptionalInt.empty();
   private String name = DEFAULT_NAME;
   private Path file;
+  private boolean joinsOnly;
 
   /**
    * Options for a node that others connect to at this address.
@@ -71,6 +72,7 @@ public final class ClusterOptions {
     logPort = other.logPort;
     name = other.name;
     file = other.file;
+    joinsOnly = other.joinsOnly;
   }
 
   public String getHost() {
@@ -121,6 +123,24 @@ public final class ClusterOptions {
   public ClusterOptions addReservedPort(int port) {
     reservedPorts.add(port);
     return this;
+  }
+
+  @ApiStatus.Internal
+  public boolean joinsOnly() {
+    return joinsOnly;
+  }
+
+  /** Says that the log has begun, so that this node never begins another, however long it finds nobody. */
+  @ApiStatus.Internal
+  public ClusterOptions setJoinsOnly() {
+    joinsOnly = true;
+    return this;
+  }
+
+  /** A key for clients that is the same at all hosts with this secret, and does not reveal it. */
+  @ApiStatus.Internal
+  public String derivedKey() {
+    return identity.fingerprint("key for clients");
   }
 
   public ClusterIdentity getIdentity() {

@@ -683,6 +683,12 @@ public final class Host implements Shareable {
         : heap.isFull() ? Optional.of("its memory is nearly full") : missingClasses();
   }
 
+  /** Says that this host is in touch with another cluster. That does not keep it from being ready. */
+  @ApiStatus.Internal
+  public Optional<String> otherCluster() {
+    return overview.cluster().flatMap(ClusterControl::otherCluster);
+  }
+
   /** How far a host of a cluster that starts has read its journal; empty if it reads nothing now. */
   @ApiStatus.Internal
   public Optional<String> progress() {

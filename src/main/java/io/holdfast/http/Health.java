@@ -48,19 +48,22 @@ final class Health {
       loops.add(ofCluster.ask(Future::succeededFuture));
     }
     Future.all(loops).timeout(patienceMs, TimeUnit.MILLISECONDS).onComplete(ran -> answer(request, "live",
+        new JsonObject(),
         ran.succeeded() ? Optional.empty() : Optional.of(loops.stream().filter(loop -> !loop.isComplete()).count()
             + " of " + loops.size() + " event loops have not run anything for " + patienceMs + " ms")));
   }
 
   /** Whether the host takes calls, also those that change something. */
   void ready(RoutingContext request) {
-    answer(request, "ready", stopping ? Optional.of("the host is stopping") : host.notReady()
+    JsonObject notes = new JsonObject();
+    host.otherCluster().ifPresent(text -> notes.put("warning", text));
+    answer(request, "ready", notes, stopping ? Optional.of("the host is stopping") : host.notReady()
         .or(() -> hasStarted.getAsBoolean() ? Optional.empty() : Optional.of("the host is starting")));
   }
 
-  private static void answer(RoutingContext request, String name, Optional<String> problem) {
+  private static void answer(RoutingContext request, String name, JsonObject notes, Optional<String> problem) {
     JsonObject answer = new JsonObject().put(name, problem.isEmpty());
     problem.ifPresent(why -> answer.put("why", why));
-    HttpAnswers.json(request, problem.isEmpty() ? 200 : 503, answer.toBuffer());
+    HttpAnswers.json(request, problem.isEmpty() ? 200 : 503, answer.mergeIn(notes).toBuffer());
   }
 }

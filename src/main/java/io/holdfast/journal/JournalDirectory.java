@@ -7,16 +7,18 @@ import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The directory of a journal, locked for this process. */
-record JournalDirectory(Path path, JournalLock lock, JournalFile file) {
+@ApiStatus.Internal
+public record JournalDirectory(Path path, JournalLock lock, JournalFile file) {
 
   /**
    * Locks the directory, and creates it if it does not exist. Blocks for a moment.
    *
    * @throws BadJournal if the directory cannot be used, with the reason and what to do
    */
-  static JournalDirectory open(Path directory) {
+  public static JournalDirectory open(Path directory) {
     try {
       DividedJournal.unite(directory);
       make(directory);

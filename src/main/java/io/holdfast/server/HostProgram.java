@@ -4,7 +4,9 @@ import io.holdfast.host.Host;
 import io.holdfast.host.link.StopTime;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
@@ -17,6 +19,25 @@ public interface HostProgram {
 
   /** Reads the settings as they are now. May block. */
   Settings readSettings();
+
+  /**
+   * Finds what the settings leave out, before the host opens anything. Runs on the server's context.
+   *
+   * @param over completes when the host has started, or is told to stop
+   */
+  default Future<?> prepare(Context server, Future<?> over) {
+    return Future.succeededFuture();
+  }
+
+  /** Fails if the host should give up waiting for its cluster. Never succeeds. */
+  default Future<Void> waitsInVain() {
+    return Promise.<Void>promise().future();
+  }
+
+  /** Closes what {@link #prepare} has opened. */
+  default Future<?> close() {
+    return Future.succeededFuture();
+  }
 
   /** Applies the settings of the process, at the start and after each reload. May block. */
   default void apply(Settings settings) {

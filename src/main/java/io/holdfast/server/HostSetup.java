@@ -56,7 +56,8 @@ public final class HostSetup {
     cluster = input.cluster();
     input.watchSpelling(line -> LogLevels.logger("Server").warn("{}", line));
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
-    key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
+    key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data,
+        () -> cluster.map(ClusterSettings::newKey).orElseGet(AuthKey::random));
     otherKeys = OtherKeys.of(settings, terminal);
     cluster.ifPresent(joined -> joined.check(otherKeys.with(key)));
     cluster.ifPresent(joined -> Stream.of(Setting.BRIDGE, Setting.PYTHON, Setting.HTTP)
@@ -86,11 +87,11 @@ public final class HostSetup {
       return cluster.isEmpty() ? DiskJournal.open(options, surroundings) : ClusterJournal.open(options, surroundings,
           cluster.get().options().getHost(), cluster.get().logPort(), cluster.get().options().getIdentity());
     } catch (BadJournal bad) {
-      throw problem(bad);
+      throw problem(settings, bad);
     }
   }
 
-  UsageException problem(BadJournal bad) {
+  static UsageException problem(Settings settings, BadJournal bad) {
     return new UsageException(settings.source(Setting.DATA) + ": " + bad.getMessage()).mayPassIf(!bad.isOfSettings());
   }
 

@@ -21,6 +21,7 @@ import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.TlsFiles;
 import io.holdfast.server.settings.UsageException;
+import io.holdfast.server.settings.VoterForm;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import java.net.UnknownHostException;
@@ -334,7 +335,8 @@ public final class ServeInput {
         return;
       }
       DictValue complete = TrialCreation.options(type, declaration.options(),
-          !settings.flag(Setting.IN_MEMORY) || settings.text(Setting.CLUSTER) != null);
+          !settings.flag(Setting.IN_MEMORY) || settings.text(Setting.CLUSTER) != null
+              || VoterForm.isIncomplete(settings));
       if (builtIn.contains(type)) {
         type.create(complete); // the constructor of a deployed class might change something
       }

@@ -53,6 +53,7 @@ public final class Server {
   private final Callable<HostSetup> opening;
   private final Promise<Host> begun = Promise.promise(); // while it reads its journal or waits for its cluster
   private final Promise<Void> started = Promise.promise();
+  private final Promise<Void> toldToStop = Promise.promise();
   private final Promise<Void> stopped = Promise.promise();
   private final AtomicBoolean isStopping = new AtomicBoolean();
   private final Closeable closeHook = done -> stopWithVertx().onComplete(done);
@@ -122,7 +123,9 @@ public final class Server {
       throw new IllegalStateException("this Vert.x instance has a host already; wait for the deployment of the "
           + "HostVerticle before you call SharedObjects.connect or Host.start, or deploy a SharedVerticle");
     }
-    return OwnThreads.HOST.run(context, opening).map(opened -> {
+    toClose.push(program::close);
+    Future<?> prepared = program.prepare(context, Future.any(started.future(), toldToStop.future()));
+    return here(prepared).compose(complete -> OwnThreads.HOST.run(context, opening)).map(opened -> {
       setup = opened;
       settings = setup.settings;
       reload = new SettingsReload(settings, program::readSettings, program.terminal(), vertx, this::use);
@@ -171,12 +174,16 @@ public final class Server {
     setup.cluster().ifPresent(ClusterSettings::warn);
     HostOptions options = setup.hostOptions(settings).setReload(this::reload).setListening(started.future());
     Future<Host> starting = Host.start(vertx, options, this::own, platform)
-        .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad ? setup.problem(bad) : failure))
+        .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad
+            ? HostSetup.problem(settings, bad) : failure))
         .onFailure(begun::tryFail);
     setup.cluster().ifPresent(joined -> vertx.setTimer(HostSetup.TELL_AFTER_MS,
         timer -> tellAwaited(joined, starting, "")));
+    Promise<Void> outcome = Promise.promise();
+    starting.onSuccess(ready -> outcome.tryComplete()).onFailure(outcome::tryFail);
+    program.waitsInVain().onFailure(outcome::tryFail);
     return here(begun.future()).compose(there -> listeners.openHttp(started.future()::succeeded))
-        .compose(open -> starting);
+        .compose(open -> outcome.future());
   }
 
   private Future<?> takeOver() {
@@ -287,6 +294,7 @@ public final class Server {
   /** Ends a start that is under way, and closes all that is open. Never fails. Callable from any thread, and twice. */
   Future<Void> stop() {
     if (!isStopping.getAndSet(true)) {
+      toldToStop.complete();
       if (!started.future().isComplete()) {
         begun.future().onSuccess(Host::stop); // it might wait for its cluster for ever
       } else if (started.future().succeeded()) {

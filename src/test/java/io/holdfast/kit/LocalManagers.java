@@ -27,14 +27,30 @@ public final class LocalManagers implements AutoCloseable {
   private final List<Vertx> instances = new ArrayList<>();
   private final Map<String, Manager> members = new ConcurrentHashMap<>();
   private final Map<String, List<RegistrationInfo>> registrations = new ConcurrentHashMap<>();
+  private volatile boolean isMerged;
 
   /** Returns a new node of the cluster. Its event bus listens on loopback. */
   public Vertx join(String nodeId) {
+    return join(nodeId, "");
+  }
+
+  /** The same for a node that sees only those of its side until the {@link #merge}. */
+  public Vertx join(String nodeId, String side) {
     VertxOptions options = new VertxOptions();
     options.getEventBusOptions().setHost("127.0.0.1");
-    Vertx vertx = await(Vertx.builder().with(options).withClusterManager(new Manager(nodeId)).buildClustered());
+    Vertx vertx = await(Vertx.builder().with(options).withClusterManager(new Manager(nodeId, side)).buildClustered());
     instances.add(0, vertx);
     return vertx;
+  }
+
+  /** Lets all nodes see each other. */
+  public void merge() {
+    isMerged = true;
+    registrations.keySet().forEach(address -> change(address, all -> { }));
+  }
+
+  public boolean hasConsumer(String address) {
+    return !registrations.getOrDefault(address, List.of()).isEmpty();
   }
 
   @Override
@@ -45,17 +61,27 @@ public final class LocalManagers implements AutoCloseable {
   private synchronized void change(String address, Consumer<List<RegistrationInfo>> change) {
     List<RegistrationInfo> all = registrations.computeIfAbsent(address, first -> new CopyOnWriteArrayList<>());
     change.accept(all);
-    members.values().stream().map(member -> member.listener).filter(listener -> listener.wantsUpdatesFor(address))
-        .forEach(listener -> listener.registrationsUpdated(new RegistrationUpdateEvent(address, List.copyOf(all))));
+    members.values().stream().filter(member -> member.listener.wantsUpdatesFor(address)).forEach(member ->
+        member.listener.registrationsUpdated(new RegistrationUpdateEvent(address, member.visible(all))));
   }
 
   private final class Manager implements ClusterManager {
     private final String nodeId;
+    private final String side;
     private volatile NodeInfo info;
     private volatile RegistrationListener listener;
 
-    Manager(String nodeId) {
+    Manager(String nodeId, String side) {
       this.nodeId = nodeId;
+      this.side = side;
+    }
+
+    private boolean sees(String node) {
+      return isMerged || members.getOrDefault(node, this).side.equals(side);
+    }
+
+    private List<RegistrationInfo> visible(List<RegistrationInfo> all) {
+      return all.stream().filter(one -> sees(one.nodeId())).toList();
     }
 
     @Override
@@ -88,7 +114,8 @@ public final class LocalManagers implements AutoCloseable {
     /** The interface promises no order, so each node sees itself first. */
     @Override
     public List<String> getNodes() {
-      return members.keySet().stream().sorted(Comparator.comparing(node -> !node.equals(nodeId))).toList();
+      return members.keySet().stream().filter(this::sees)
+          .sorted(Comparator.comparing(node -> !node.equals(nodeId))).toList();
     }
 
     @Override
@@ -137,7 +164,7 @@ public final class LocalManagers implements AutoCloseable {
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> done) {
       synchronized (LocalManagers.this) {
-        done.succeed(List.copyOf(registrations.getOrDefault(address, List.of())));
+        done.succeed(visible(registrations.getOrDefault(address, List.of())));
       }
     }
 

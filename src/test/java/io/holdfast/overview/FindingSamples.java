@@ -48,6 +48,7 @@ public final class FindingSamples {
       case STOPPED -> Stream.of(stuck(Reason.REFUSES_WRITES, "Partition 3 has no leader now"),
           stuck(Reason.REFUSES_WRITES, "Partitions 0-3 have no quorum"));
       case REFUSES_WRITES -> Stream.of(stuck(Reason.REFUSES_WRITES, "Host n refuses calls that write: it is full"));
+      case OTHER_CLUSTER -> Stream.of(stuck(Reason.DEAD_LETTERS, "Host 10.0.0.3:7880 has met another cluster"));
       case NO_USERS -> Stream.of(stuck(Reason.DEAD_LETTERS, "Host 10.0.0.3:7880 does not check users"));
       case CERTIFICATE -> Stream.of(stuck(Reason.DEAD_LETTERS, "Certificate of host db-1: CN=db expires in 12 d."));
       case NO_CLASS -> Stream.of(stuck(Reason.REFUSES_WRITES, "The 2 actors of the type stock are unavailable"));

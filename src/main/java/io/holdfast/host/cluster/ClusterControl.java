@@ -111,6 +111,11 @@ public final class ClusterControl {
     return !peers.those(peer -> peer.checksUsers().orElse(false)).isEmpty();
   }
 
+  /** Says that this host is in touch with a host of another cluster; empty if it is not. */
+  public Optional<String> otherCluster() {
+    return peers.otherCluster();
+  }
+
   // ---------------------------------------------------------------- status
 
   /** How many nodes there are, and how many of them vote. */
@@ -123,7 +128,7 @@ public final class ClusterControl {
   public ClusterStatus status() {
     ClusterStatus status = statusOfVotes();
     return new ClusterStatus(status.hosts(), status.available(), status.spare(),
-        Stream.of(Optional.of(status.summary()), classes.summary(), peers.problemOfDiscovery())
+        Stream.of(Optional.of(status.summary()), classes.summary(), peers.problemOfDiscovery(), otherCluster())
             .flatMap(Optional::stream).collect(Collectors.joining(" ")), status.partitioning());
   }
 

@@ -64,6 +64,11 @@ public interface Membership {
     return Optional.empty();
   }
 
+  /** The address of a voter with another secret that this node finds now. Callable from any thread. */
+  default Optional<String> otherCluster() {
+    return Optional.empty();
+  }
+
   /** Why this node does not belong to those that were there before it; empty if it does. */
   default Optional<String> refusal() {
     return Optional.empty();

@@ -100,6 +100,7 @@ final class Peers {
   private final Map<String, Peer> away = new ConcurrentHashMap<>(); // voters that have left, by their names
   private final Map<String, Integer> silentLooks = new ConcurrentHashMap<>();
   private final Map<String, Integer> foundAt = new HashMap<>(); // in looks
+  private final Map<String, String> foreign = new ConcurrentHashMap<>(); // addresses of nodes with another log
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private final Map<String, Boolean> stopped = Collections.synchronizedMap(new LruMap<>(MOST_STOPPED));
@@ -111,6 +112,7 @@ final class Peers {
   private volatile boolean isLeaving;
   private List<?> told = List.of(); // what the others know of this host
   private String visited = ""; // the id of the cluster whose guest this node is
+  private Optional<String> warned = Optional.empty(); // of another cluster
   private volatile String refusal; // why this host may not take part; null if it may
 
   /** Each side says what it is, as a {@link Peer}. */
@@ -212,6 +214,25 @@ final class Peers {
       }
     }
     greetFound();
+    lookForOtherCluster();
+  }
+
+  private void lookForOtherCluster() {
+    foreign.keySet().removeIf(node -> nodes.containsKey(node) || !members.nodes().contains(node));
+    Optional<String> now = otherCluster();
+    if (warned.isEmpty()) {
+      now.ifPresent(logger::warn);
+    }
+    warned = now;
+  }
+
+  /** See {@link ClusterControl#otherCluster}. */
+  Optional<String> otherCluster() {
+    return members.otherCluster().map(address -> address + " with another secret")
+        .or(() -> foreign.values().stream().min(Comparator.naturalOrder()))
+        .map(other -> "Host " + members.ownAddress() + " has met another cluster, at " + other + ". Clusters never "
+            + "merge, so each has its own objects. Stop one of them, or keep their event buses and join lists apart. "
+            + "To move a host to this cluster, start it with an empty data directory and this cluster's settings.");
   }
 
   /** Greets the nodes that were found, and asks those that were lost whether they still live. */
@@ -247,8 +268,10 @@ final class Peers {
 
   /** Returns what it has said. */
   Peer met(String node, Peer said) {
-    if (!mayBeThere(node) || link.isGuest(node) && said.speaksAsVoter()
-        || said.hasLog() && refusal(said.cluster()).isPresent()) {
+    if (!mayBeThere(node) || link.isGuest(node) && said.speaksAsVoter()) {
+      return said;
+    } else if (said.hasLog() && refusal(said.cluster()).isPresent()) {
+      foreign.put(node, said.address());
       return said;
     } else if (log != null && said.written() > Protocol.OWN.latest()) {
       refusal = "version " + said.version() + " has written the objects of this cluster, and this version, "

@@ -191,7 +191,7 @@ public final class HostOverview {
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
             actors.tables().stream().flatMap(ActorTable::oldExceptions),
-            withoutUsers(itself), certificates.findings(itself)).flatMap(some -> some).toList(),
+            withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),
         actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
   }
 
@@ -204,6 +204,11 @@ public final class HostOverview {
     return !lacksUsers() ? Stream.empty() : Stream.of(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), "Host "
         + host.address() + " does not check users, although other hosts do. It admits only the shared key. Restart it "
         + "with the setting access.users.", 0, 0));
+  }
+
+  private Stream<Stuck> otherCluster() {
+    return cluster().flatMap(ClusterControl::otherCluster).stream()
+        .map(text -> new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), text, 0, 0));
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

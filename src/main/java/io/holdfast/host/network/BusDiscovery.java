@@ -5,13 +5,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds voters through the application's clustered event bus, so that hosts need no list of each other. A voter
  * publishes where it takes links, and a node without a log publishes an empty line to ask for that. An address admits
  * nobody, because each link checks the secret. Runs on the core's thread.
  */
-final class BusDiscovery {
+@ApiStatus.Internal
+public final class BusDiscovery {
   private static final String ADDRESS_PREFIX = "holdfast.voters.";
   private static final int LONGEST_LINE = 400;
   /** Hosts that run already get this time to dial a new one, before that may begin another cluster. */
@@ -32,7 +34,12 @@ final class BusDiscovery {
     this.core = core;
     this.busThread = busThread;
     this.places = places;
-    address = ADDRESS_PREFIX + clusterName;
+    address = addressOf(clusterName);
+  }
+
+  /** Where each host of that cluster listens that has a secret and runs on this event bus. */
+  public static String addressOf(String clusterName) {
+    return ADDRESS_PREFIX + clusterName;
   }
 
   /** Begins to listen. The place is empty if this node has no log. */

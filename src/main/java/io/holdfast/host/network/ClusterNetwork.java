@@ -73,6 +73,7 @@ public final class ClusterNetwork implements Transport {
   private volatile Links links; // null until it listens
   private volatile ClusterMembers members; // null until Hazelcast has joined
   private volatile Runnable changed = () -> { };
+  private volatile Optional<String> otherCluster = Optional.empty();
   private BiConsumer<String, Buffer> receiver;
   private Clock.Timer ticker = () -> { };
   private List<String> stored = List.of();
@@ -180,6 +181,7 @@ public final class ClusterNetwork implements Transport {
 
   private void tick() {
     links.tick(members != null && members.hasFormer());
+    otherCluster = links.otherCluster();
     if (hazelcast != null) {
       watchHazelcast();
     } else if (discovery != null) {
@@ -328,7 +330,7 @@ public final class ClusterNetwork implements Transport {
     @Override
     public boolean hasSearchedAll() {
       if (hazelcast == null) {
-        return discovery == null || discovery.hasSearched();
+        return !options.joinsOnly() && (discovery == null || discovery.hasSearched());
       }
       List<Seed> seeds = seeds();
       if (options.getFile() == null && places.listed.size() == options.getSeeds().size()
@@ -354,6 +356,11 @@ public final class ClusterNetwork implements Transport {
       return links.refusal().or(() -> hazelcast == null ? Optional.empty() : members != null ? members.refusal()
           : Optional.ofNullable(hazelcast.joined().cause()).map(why -> "Hazelcast cannot start with "
               + options.getFile() + " (" + why.getMessage() + "); mend that file"));
+    }
+
+    @Override
+    public Optional<String> otherCluster() {
+      return otherCluster;
     }
 
     @Override

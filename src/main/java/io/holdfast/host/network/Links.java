@@ -201,6 +201,13 @@ final class Links implements LinkSocket.SocketEvents {
             place.difference));
   }
 
+  /** The address of a voter with another secret, if one is on this event bus or in {@code --join}. */
+  Optional<String> otherCluster() {
+    return places.all().stream()
+        .filter(place -> NodeTraits.SECRET.equals(place.difference) && place.isCurrent(nowMs.getAsLong()))
+        .map(place -> place.isListed() ? place.listed.address : place.address()).findFirst();
+  }
+
   // ---------------------------------------------------------------- connections
 
   /** See {@link Places#hear}. */

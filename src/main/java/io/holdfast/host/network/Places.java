@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 final class Places {
   static final int MOST_HEARD = 1_000;
   private static final long FORGET_AFTER_MS = 3_600_000;
+  /** A voter repeats its address on the event bus three times within this time. */
+  private static final long CURRENT_MS = 30_000;
   private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:(\\d{1,5})");
 
   /** An address to dial, and what has come of that. */
@@ -55,6 +57,11 @@ final class Places {
     /** As {@link Places#hear} takes it. */
     String line() {
       return address() + " " + voter;
+    }
+
+    /** Whether this node has more reason to look here than a memory. */
+    boolean isCurrent(long nowMs) {
+      return isListed() || nowMs - heardMs < CURRENT_MS;
     }
 
     boolean isListed() {

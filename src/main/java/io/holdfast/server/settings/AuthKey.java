@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -26,6 +27,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven) {
   public static final String VARIABLE = "HOLDFAST_AUTHKEY";
+  /** Its name in the data directory. */
+  public static final String FILE = "authkey";
   private static final int MADE_BYTES = 32;
 
   AuthKey(byte[] bytes, String origin, boolean made) {
@@ -34,15 +37,18 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
 
   /** The key of a host. Generates one in the data directory if there is none. */
   public static AuthKey ofHost(Terminal terminal, String file, String fileSource, Path data) {
+    return ofHost(terminal, file, fileSource, data, AuthKey::random);
+  }
+
+  /** The same with another way to generate it. */
+  public static AuthKey ofHost(Terminal terminal, String file, String fileSource, Path data, Supplier<String> newKey) {
     AuthKey given = given(terminal, file, fileSource);
     if (given != null) {
       return given;
     }
-    Path made = data.resolve("authkey");
+    Path made = data.resolve(FILE);
     try {
-      byte[] random = new byte[MADE_BYTES];
-      new SecureRandom().nextBytes(random);
-      String key = HexFormat.of().formatHex(random);
+      String key = newKey.get();
       DurableFiles.createPrivate(made, (key + "\n").getBytes(StandardCharsets.US_ASCII));
       return new AuthKey(key.getBytes(StandardCharsets.US_ASCII), made.toString(), true);
     } catch (FileAlreadyExistsException e) {
@@ -52,6 +58,13 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
           + "); give a directory that this user can write, or --authkey-file FILE")
           .mayPassIf(!BadJournal.isWrongPlace(e));
     }
+  }
+
+  /** A new key or secret. */
+  public static String random() {
+    byte[] random = new byte[MADE_BYTES];
+    new SecureRandom().nextBytes(random);
+    return HexFormat.of().formatHex(random);
   }
 
   /**
@@ -69,7 +82,7 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
       throw new UsageException("--user: no key for " + UsageException.shown(user) + "; give this user's key file with "
           + "--authkey-file FILE, or set " + VARIABLE);
     }
-    Path made = terminal.resolve(data).resolve("authkey");
+    Path made = terminal.resolve(data).resolve(FILE);
     if (!Files.exists(made)) {
       throw new UsageException("no key: give the host's key file with --authkey-file FILE, or set " + VARIABLE
           + " (there is no '" + made + "' either, where a host in this directory would keep it)");
@@ -102,7 +115,7 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
 
   /** Checks the key that a host would have, without generating one. */
   public static void check(Terminal terminal, String file, String fileSource, Path data) {
-    Path made = data.resolve("authkey");
+    Path made = data.resolve(FILE);
     if (given(terminal, file, fileSource) == null && Files.exists(made)) {
       read(made, "--data");
     }

@@ -60,23 +60,45 @@ public final class ClusterSettings {
     }
   }
 
-  /** Empty for a host without a cluster. @throws UsageException naming the setting that is wrong or missing */
+  /**
+   * Empty for a host without a cluster, and while the settings are {@linkplain VoterForm#isIncomplete incomplete}.
+   *
+   * @throws UsageException naming the setting that is wrong or missing
+   */
   public static Optional<ClusterSettings> of(Settings settings, Terminal terminal) {
-    if (settings.text(Setting.CLUSTER) != null) {
+    if (VoterForm.isIncomplete(settings)) {
+      return Optional.empty();
+    } else if (settings.text(Setting.CLUSTER) != null) {
       return Optional.of(new ClusterSettings(settings, terminal));
     }
     if (settings.isOnClusteredVertx() && !settings.flag(Setting.IN_MEMORY)) {
       throw new UsageException("config: this Vert.x instance is clustered, so its hosts must replicate one journal; "
-          + "give cluster.address, cluster.secretFile and cluster.expect, or set inMemory to do without a journal");
+          + "give the number of voters as cluster.expect, give cluster.address to join a cluster, or set inMemory to "
+          + "do without a journal");
     }
+    boolean runsAlone = VoterForm.runsAlone(settings);
     for (Setting other : List.of(Setting.CLUSTER_JOIN, Setting.CLUSTER_EXPECT, Setting.CLUSTER_SECRET,
         Setting.CLUSTER_OTHER_SECRET, Setting.CLUSTER_CONFIG, Setting.CLUSTER_EVENT_BUS_PORT,
         Setting.CLUSTER_LOG_PORT, Setting.CLUSTER_PARTITIONS)) {
-      if (!Objects.equals(settings.value(other), other.absent())) {
+      if (!Objects.equals(settings.value(other), other.absent()) && !(runsAlone && other == Setting.CLUSTER_EXPECT)) {
         throw new UsageException(settings.source(other) + ": " + NEEDS_CLUSTER);
       }
     }
     return Optional.empty();
+  }
+
+  /** The host of the event bus, for a voter without an address. Blocks. */
+  public static String hostOfBus(Settings settings, String host) {
+    try {
+      return Endpoint.requireOwn(host, VoterForm.CHOSEN_ADDRESS);
+    } catch (UsageException unusable) {
+      throw new UsageException(unusable.getMessage() + " as " + VoterForm.spelling(settings, Setting.CLUSTER));
+    }
+  }
+
+  /** Whether the address is that of the log. Nobody has to guess that port, so the host needs no second one. */
+  private boolean isAtLogPort() {
+    return settings.source(Setting.CLUSTER).equals(VoterForm.CHOSEN_ADDRESS) && !settings.flag(Setting.IN_MEMORY);
   }
 
   private void setPort(Setting setting, IntConsumer setter) {
@@ -91,7 +113,7 @@ public final class ClusterSettings {
   /** The port of this host's log; 0 for any free one. */
   public int logPort() {
     try {
-      return ClusterPorts.LOG.choose(options, warnings::add);
+      return isAtLogPort() ? address.port() : ClusterPorts.LOG.choose(options, warnings::add);
     } catch (PortTaken taken) {
       throw new UsageException(settings.source(Setting.CLUSTER_LOG_PORT) + ": " + taken.getMessage())
           .mayPassIf(taken.mayPass());
@@ -101,7 +123,7 @@ public final class ClusterSettings {
   /** Keeps the port of a host without Hazelcast, so that no second host starts with its address. Blocks. */
   public AutoCloseable holdPort() {
     try {
-      return ClusterPorts.hold(options);
+      return isAtLogPort() ? () -> { } : ClusterPorts.hold(options);
     } catch (IOException taken) {
       throw cannotJoin(taken);
     }
@@ -153,6 +175,11 @@ public final class ClusterSettings {
     }
   }
 
+  /** The key for clients that a host without one generates. */
+  public String newKey() {
+    return VoterForm.derivesKey(settings, expected()) ? options.derivedKey() : AuthKey.random();
+  }
+
   /** Has hosts refuse each other if they would not accept the same clients, or the values of each other's. */
   public void check(SharedKeys keys) {
     if (former) { // then each host could have a key of its own
@@ -170,6 +197,8 @@ public final class ClusterSettings {
     } else if (status.hosts().stream().anyMatch(ClusterHost::voter)) {
       return !status.available() ? status.summary()
           : "waiting until this host has " + (status.partitioning().isPresent() ? "its partitions…" : "all objects…");
+    } else if (options.joinsOnly()) {
+      return "waiting for a voter that has the log of the cluster…";
     } else if (expected() > present) {
       int more = expected() - present;
       return "waiting for " + more + " more " + (more == 1 ? "host" : "hosts") + " (" + present + " of " + expected()

@@ -70,7 +70,7 @@ public enum Setting {
       "Jars and directories with the classes of deploy, actors and tasks."),
   CLUSTER("cluster.address", SettingKind.optionalText(), null,
       "This host's address in its cluster, HOST:PORT. Other hosts must be able to connect to it. Null: this host runs "
-          + "alone."),
+          + "alone, unless it is a verticle with expect on a clustered Vert.x, which takes the host of its event bus."),
   CLUSTER_EVENT_BUS_PORT("cluster.eventBusPort", SettingKind.optionalPort(), null,
       "The port of Vert.x's event bus; 0 for any free port. Null: that of address plus 330, or any free port if that "
           + "is taken."),
@@ -81,7 +81,7 @@ public enum Setting {
       "Addresses of the hosts of the cluster. That of this host may be among them. A later host needs only one."),
   CLUSTER_EXPECT("cluster.expect", SettingKind.whole(0, 9, "hosts"), 0,
       "How many hosts begin a new cluster together. 0: one if join names no other host; else this host waits for an "
-          + "existing cluster."),
+          + "existing cluster. A verticle with expect and without address opens only the listeners that are given."),
   CLUSTER_PARTITIONS("cluster.partitions", SettingKind.whole(1, PartitionLayout.MOST_PARTITIONS, "partitions"), 1,
       "Into how many partitions a new cluster is divided. It has no effect on one that has objects or partitions."),
   CLUSTER_REPLACE_AFTER("cluster.replaceAfterMs", SettingKind.whole(1_000, 31_536_000_000L, "ms"),
@@ -91,7 +91,7 @@ public enum Setting {
       "The name of the cluster. Hosts with another name are refused."),
   CLUSTER_SECRET("cluster.secretFile", SettingKind.optionalText(), null,
       "The file with the secret that all hosts of the cluster share, of at least 16 bytes. White space around it is "
-          + "ignored."),
+          + "ignored. Null: verticles on a clustered Vert.x agree on one, and keep it in their data directories."),
   CLUSTER_OTHER_SECRET("cluster.otherSecretFile", SettingKind.optionalText(), null,
       "The file with a second secret that other hosts may have, while the secret is changed."),
   CLUSTER_CONFIG("cluster.configFile", SettingKind.optionalText(), null,

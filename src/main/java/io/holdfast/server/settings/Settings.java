@@ -55,6 +55,11 @@ public final class Settings {
 
   /** The settings in the config of a verticle, without those that only a process of its own can apply. */
   public static Settings ofVerticle(JsonObject config, Embedding embedding) {
+    return ofVerticle(config, List.of(), embedding);
+  }
+
+  /** The same with the arguments of the verticle's methods. */
+  public static Settings ofVerticle(JsonObject config, List<VoterForm.Argument> arguments, Embedding embedding) {
     Settings settings = new Settings();
     settings.embedding = embedding;
     new SettingsFile(settings, "config").read(() -> config.toBuffer().getBytes());
@@ -66,6 +71,7 @@ public final class Settings {
         settings.forget(setting);
       }
     }
+    VoterForm.apply(settings, arguments);
     return settings;
   }
 

@@ -38,6 +38,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Expiry of backups: ' },
   { kind: 'no_users', label: 'no users', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Host [^ ]* does not check users' },
+  { kind: 'other_cluster', label: 'other cluster', age: 'none', subject: 'Host',
+    reasons: ['dead_letters'], beginning: 'Host [^ ]* has met another cluster' },
   { kind: 'certificate', label: 'certificate', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Certificate of ' },
   { kind: 'old_exception', label: 'old exception', age: 'ago', subject: 'Actors',
