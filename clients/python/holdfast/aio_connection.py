@@ -539,7 +539,8 @@ class Connection:
         if self.closed:
             return
         now, session = time.monotonic(), self.session
-        if self.away_since is not None and session.begun and not self.lasted and now - self.away_since > LASTS_S:
+        if (self.away_since is not None and not self.lasted and now - self.away_since > LASTS_S
+                and session.is_outage_news()):
             self.lasted = True
             tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",
                  self.settings.patience)

@@ -175,7 +175,7 @@ class Lock(_Held, operations.LockOperations, natives.Lock):
     __slots__ = ()
 
 
-class RLock(_Held, operations.RlockOperations):
+class RLock(_Held, operations.RlockOperations, natives.RLock):
     """A lock that its holder can acquire again."""
 
     __slots__ = ()

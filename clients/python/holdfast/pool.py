@@ -8,6 +8,7 @@ import time
 from multiprocessing import pool
 from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Sized, Tuple, TypeVar, cast
 
+from . import natives
 from .locks import WORKERS
 from .paced import Ordered, Unordered, require_buffersize
 from .protocol import Call, prefix_of
@@ -56,7 +57,7 @@ def _with_times(method: _Method) -> _Method:
     return cast(_Method, call)
 
 
-class Pool(pool.ThreadPool):
+class Pool(pool.ThreadPool, natives.Pool):
     """All methods, callbacks and results are those of `multiprocessing.pool.Pool`.
 
     Tasks are sent one after the other without waiting for answers; no thread or process of this program runs them."""

@@ -14,6 +14,7 @@ from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Opti
 
 from .errors import (BY_CODE, BadArguments, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout,
                      TooLarge, Unavailable, Unknown, add_attributes, error_of)
+from .keys import key_of_program
 from .lanes import Lanes
 from .raised import as_raised
 from .replacements import ENDING, Replacements
@@ -252,6 +253,8 @@ class Session:
         self.over = False  # whether the program ends it
         self.last_floor = 1  # which it says with its goodbye
         self.dismissed = False  # whether the host has answered the goodbye
+        self.is_guest = False  # whether it serves proxies of a private host whose manager is in another process
+        self.host_has_ended = False  # whether that host has stopped listening: it never comes back
 
     @property
     def longest_answer(self) -> int:
@@ -583,10 +586,23 @@ class Session:
         """Holders are told that they may have lost what they hold. So the session must not go on with it."""
         self.doubted, self.id = True, None
 
+    def is_outage_news(self) -> bool:
+        """Whether the program's log should have an outage. The private host of another manager may have been shut down,
+        which matters only to a call."""
+        if self.over or self.host_has_ended or not self.begun:
+            return False
+        is_borrowed = self.is_guest or not self.settings.private and self.settings.key == key_of_program()
+        return not is_borrowed or any(not call.errand for call in self.unanswered())
+
     def overdue(self, call: Call, away_since: Optional[float]) -> Optional[HoldfastError]:
         """Why nobody should wait for this call any longer; None if there is still hope.
 
         @param away_since: when the connection broke; None while there is one"""
+        if self.host_has_ended:
+            why = ("the private host at %s has ended. Shut its manager down only after all processes have finished "
+                   "with its objects" % (self.settings,))
+            return Unknown("%s may have run: %s" % (call, why)) if call.sent else Unavailable(
+                "%s did not run: %s" % (call, why))
         if call.errand:
             return None
         now, patience = time.monotonic(), self.settings.patience

@@ -167,7 +167,7 @@ class List(_Sequence, operations.ListOperations[V], natives.MutableSequence[V]):
         return self._call("sort", reverse)
 
 
-class Array(_Sequence, operations.ArrayOperations):
+class Array(_Sequence, operations.ArrayOperations, natives.Array):
     """A shared array of numbers or characters of one type."""
 
     __slots__ = ()
@@ -388,7 +388,7 @@ class JoinableQueue(Queue[V]):
     __slots__ = ()
 
 
-class Value(operations.ValueOperations[V]):
+class Value(operations.ValueOperations[V], natives.Value):
     """One shared value."""
 
     __slots__ = ()
@@ -406,7 +406,7 @@ class Value(operations.ValueOperations[V]):
         return self._call("get")
 
 
-class Namespace(Proxy):
+class Namespace(Proxy, natives.Namespace):
     """Shared attributes. Names that begin with an underscore belong to the proxy itself.
 
     `operations_of(namespace)` has what is no attribute, such as increment()."""

@@ -312,7 +312,9 @@ def line_of(settings: Settings) -> Any:
     """This process's connection to that host."""
     for line in _lines_to(settings):
         return line
-    return connected(Connection, settings if settings.key else settings._replace(key=_own_key(settings)))
+    line = connected(Connection, settings if settings.key else settings._replace(key=_own_key(settings)))
+    line.session.is_guest = settings.private
+    return line
 
 
 def _own_key(settings: Settings) -> bytes:

@@ -105,6 +105,7 @@ class Connection:
         stream = self.stream
         self.keeper.silence()
         self._begin()
+        self.session.is_guest = self.settings.private
         self.on_lost = []
         self.listeners = Listeners(self, self.listeners.on_notice)
         if stream is not None:
@@ -597,7 +598,7 @@ class Connection:
         if self.closed and not self.leaving:
             return
         self.attempts += 1
-        if not self.lasted and self.session.begun and time.monotonic() - (self.away_since or 0) > LASTS_S:
+        if not self.lasted and time.monotonic() - (self.away_since or 0) > LASTS_S and self.session.is_outage_news():
             self.lasted = True
             tell("%s does not answer (%s); calls wait for up to %g s", self.settings, self.trouble or "no connection",
                  self.settings.patience)
@@ -622,6 +623,7 @@ class Connection:
             return
         except (OSError, EOFError, ValueError, KeyError, TypeError, HoldfastError) as error:
             self.trouble = self.session.trouble_of(error)
+            self.session.host_has_ended = self.session.is_guest and isinstance(error, ConnectionRefusedError)
             if made is not None:
                 made.close()
             return
@@ -645,7 +647,7 @@ class Connection:
         with self.sending, _whole(stream):
             lost = self.session.connected(resumed)
             self.heard = time.monotonic()
-            self.refusal = None
+            self.refusal, self.session.host_has_ended = None, False
             self.frames.longest = self.session.longest_answer
             self.stream = stream
             # that it answers counts, not that it has accepted the connection
@@ -873,7 +875,9 @@ class Connection:
 
         def leave() -> None:
             self.leaving = True
-            while self.session.id is not None and not self.session.dismissed and time.monotonic() < until:
+            session = self.session
+            while (session.id is not None and not session.dismissed and not session.host_has_ended
+                   and time.monotonic() < until):
                 self._leave(until)
         try:
             self._while_reading(leave, GOODBYE_S)

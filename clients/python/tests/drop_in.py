@@ -157,6 +157,13 @@ def office(base: Any, has_classes: bool = True) -> Any:
     return kind
 
 
+def standard_objects(m: Any) -> dict[str, Any]:
+    """One object of each type of SyncManager, apart from the pool."""
+    arguments = {"Array": ("i", [1]), "Barrier": (1,), "Value": ("i", 1)}
+    return {typeid: getattr(m, typeid)(*arguments.get(typeid, ()))
+            for typeid in sorted(managers.SyncManager._registry.keys() - {"Pool", "Iterator", "AsyncResult"})}
+
+
 def raised(kind: Any, function: Callable[..., Any], *args: Any) -> Any:
     try:
         return function(*args)
@@ -260,6 +267,17 @@ def standard_proxies_of_data(m: Any) -> Seen:
             yield raised(KeyError, members.remove, 9), m.Boss().run(sorted, members)
     with m.OwnPool(1) as pool:
         yield pool.map(abs, [-1]), pool.apply_async(abs, [-2]).get(), list(pool.imap(abs, [-3]))
+
+
+@PROGRAMS.append
+def classes_of_proxies(m: Any) -> Seen:
+    kinds = [each for each in vars(managers).values() if isinstance(each, type) and each.__name__.endswith("Proxy")]
+    with m.Pool(1) as pool:
+        for typeid, proxy in {**standard_objects(m), "Pool": pool}.items():
+            yield typeid, [kind.__name__ for kind in kinds if isinstance(proxy, kind)]
+    items = m.list([2, 1])
+    yield items._callmethod("sort", (), {"reverse": False}), items._callmethod("__getitem__", (0,))
+    yield items._callmethod("#GETVALUE"), items._callmethod("__repr__"), items._manager is m
 
 
 @PROGRAMS.append

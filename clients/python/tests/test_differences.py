@@ -83,7 +83,7 @@ class DifferencesTest(unittest.TestCase):
         boss = self.m.Boss()
         self.assertEqual(boss, pickle.loads(pickle.dumps(boss)))
         self.assertRegex(repr(boss), r"Boss.* '~.+' at 127")
-        self.assertNotIsInstance(self.m.dict(), managers.DictProxy)
+        self.assertIsNot(type(self.m.dict()), managers.DictProxy)
 
     def test_a_constructor_that_fails_raises_a_remote_error(self) -> None:
         for error in NoBudget(5), FileNotFoundError(2, "gone", "a file"), TypeError("no"):
