@@ -23,6 +23,7 @@ from .aio_proxy import Found, Proxy, pinned
 from .aio_sharing import Share
 from .aio_states import States
 from .calls import batch, guarded, idempotent, watch, within
+from .comparisons import filling_of, note_stored
 from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
 from .listeners import ListenerNotice
@@ -35,7 +36,7 @@ from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
 from .times import Time, host_wait, in_seconds
 from .together import Together
-from .values import Reference, encoded
+from .values import Reference
 
 if TYPE_CHECKING:
     from .actors import Actor
@@ -55,7 +56,7 @@ class _Objects(Objects):
     def _make(self, type: str, options: Dict[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
         line, name = self._line, self._name
         options = {**options, **self._lifetime}
-        filling = None if fill is None else (fill[0], encoded(fill[1:]))
+        filling = None if fill is None else filling_of(type, fill, line.session.opener)
         making: List["asyncio.Future[Found]"] = []
 
         async def make() -> Found:
@@ -70,7 +71,8 @@ class _Objects(Objects):
         async def create() -> Found:
             made = await HostOperations(line, HOST).create(type, name, options)
             at = Reference(made["type"], made["name"], made["incarnation"])
-            if filling is not None and made["created"]:
+            if fill is not None and filling is not None and made["created"]:
+                note_stored(at, fill[0], fill[1:])
                 await Proxy(line, at)._send(*filling)
             if name is None:
                 return at, Life(line, at.name), None

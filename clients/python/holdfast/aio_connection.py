@@ -119,6 +119,7 @@ class Connection:
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
         self.proxy_types: Dict[str, Any] = {}  # those that the program has not been warned of yet
         self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
+        self.turns: Dict[str, List[Any]] = {}  # of the objects whose calls wait for a comparison
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
         self.away_since: Optional[float] = time.monotonic()
         self.heard = 0.0

@@ -101,14 +101,15 @@ class _Either(Remote):
         yield from self._turned().__await__()
         return self
 
-    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
+    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE,
+                   is_step: bool = False) -> Any:
         is_for_actor = self._making is not None or not self._at.incarnation
         try:
-            return await super()._run(op, rest, args, tries)
+            return await super()._run(op, rest, args, tries, is_step)
         except NO_ACTOR:
             if not is_for_actor or self._making is not None or not await self._turned():
                 raise
-        return await super()._run(op, rest, args, tries)
+        return await super()._run(op, rest, args, tries, is_step)
 
     async def _turned(self) -> bool:
         if not hasattr(self, "_doubt"):

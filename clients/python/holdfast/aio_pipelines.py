@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any, Callable, Deque, Dict, Generator, List, Optional, Type
 
 from .aio_proxy import FIELDS, Proxy
+from .comparisons import leave_to_host
 from .pipelines import _raise, can_be_given_up, given_up
 from .protocol import Call, takes
 from .times import from_ms
@@ -87,7 +88,8 @@ class _Later(Proxy):
 
     __slots__ = ()
 
-    def _run(self, op: str, rest: str, args: Any = (), tries: int = 0) -> Any:
+    def _run(self, op: str, rest: str, args: Any = (), tries: int = 0, is_step: bool = False) -> Any:
+        leave_to_host(self._at, op, args, "pipeline")
         call = Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         return self._pipeline._sent(self._line, call)  # type: ignore[attr-defined]
 

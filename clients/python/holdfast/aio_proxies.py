@@ -428,9 +428,10 @@ class Schedule(operations.ScheduleOperations):
 
     __slots__ = ()
 
-    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
+    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE,
+                   is_step: bool = False) -> Any:
         await self._line.make(self._line.planned(op, args))
-        return await super()._run(op, rest, args, tries)
+        return await super()._run(op, rest, args, tries, is_step)
 
 
 class Topic(operations.TopicOperations[V]):

@@ -1,7 +1,9 @@
 """Proxies for asyncio. Each method is a coroutine."""
 import asyncio
-from typing import Any, Callable, Coroutine, Generator, Optional, Tuple, TypeVar
+import contextlib
+from typing import Any, AsyncIterator, Callable, Coroutine, Dict, Generator, List, Optional, Tuple, TypeVar
 
+from .comparisons import Steps, class_to_compare, comparison, holding
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
 from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
@@ -12,6 +14,20 @@ P = TypeVar("P", bound="Proxy")
 V = TypeVar("V")
 Answer = Coroutine[Any, Any, V]
 Found = Tuple[Reference, Optional[Life], Optional[Asked]]  # an object, and how the program has got it
+
+
+@contextlib.asynccontextmanager
+async def _turn(turns: Dict[str, List[Any]], prefix: str) -> AsyncIterator[None]:
+    """Calls of an object run in their order, so later ones wait for a call that takes several steps."""
+    entry = turns.setdefault(prefix, [asyncio.Lock(), 0])  # and how many have it or wait for it
+    entry[1] += 1
+    try:
+        async with entry[0]:
+            yield
+    finally:
+        entry[1] -= 1
+        if not entry[1]:
+            del turns[prefix]
 
 
 class Proxy:
@@ -53,9 +69,18 @@ class Proxy:
     def _send(self, op: str, arguments: str) -> Answer[Any]:
         return self._run(op, '","args":' + arguments + self._tail)
 
-    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE) -> Any:
+    async def _run(self, op: str, rest: str, args: Tuple[Any, ...] = (), tries: int = MOST_MADE,
+                   is_step: bool = False) -> Any:
+        """@param is_step: whether it is a step of a comparison, which has the object's turn"""
         if self._making is not None:
             self._found(await self._making())
+        if not is_step and (self._line.turns or args and (holding or rest.startswith('","args":"'))):
+            kind = class_to_compare(self._at, op, args)
+            if kind is not None or self._prefix in self._line.turns:
+                async with _turn(self._line.turns, self._prefix):
+                    if kind is not None:
+                        steps = comparison(kind, self._at.type, op, args, self._line.session.opener)
+                        return await self._in_steps(steps, rest, args)
         line, call = self._line, Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         line.post(call)  # as line.call() does, which would be one more coroutine
         try:
@@ -69,12 +94,29 @@ class Proxy:
         except (NoSuchObject, ObjectGone) as error:
             if not tries or not await self._made_again(op, error):
                 raise
-            return await self._run(op, rest, args, tries - 1)
+            return await self._run(op, rest, args, tries - 1, is_step)
         except TooLarge as refusal:
+            if is_step:
+                raise
             return await self._in_pages(Pages(self._at.type, op, args, refusal))
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result
+
+    async def _in_steps(self, steps: Steps, rest: str, given: Tuple[Any, ...]) -> Any:
+        """@param rest: has the given arguments as they were when the program made the call"""
+        go_on: Callable[[Any], Any] = steps.send
+        outcome = None
+        while True:
+            try:
+                op, args = go_on(outcome)
+            except StopIteration as done:
+                return done.value
+            try:
+                sent = rest if args is given else '","args":' + encoded(args) + self._tail
+                go_on, outcome = steps.send, await self._run(op, sent, is_step=True)
+            except Exception as error:
+                go_on, outcome = steps.throw, error
 
     async def _given_up(self, call: Call, args: Tuple[Any, ...]) -> None:
         """Undoes what must be undone before the cancelled task continues."""
@@ -102,7 +144,7 @@ class Proxy:
         continue_at(line, at, asked, made)
         asked.begun = line.session.begun
         if again and asked.fill is not None and made["created"]:
-            await self._send(*asked.fill)
+            await self._run(asked.fill[0], '","args":' + asked.fill[1] + self._tail, is_step=True)
         return again
 
     async def _find_again(self) -> None:

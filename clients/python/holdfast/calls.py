@@ -4,6 +4,7 @@ import re
 from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional
 from typing import Type, TypeVar, Union, overload
 
+from .comparisons import leave_to_host
 from .errors import BadArguments, HoldfastError, ObjectGone, StaleToken, Unknown
 from .protocol import IDEMPOTENCY_KEY, INCARNATION, Call
 from .times import Time, from_ms, in_ms, in_seconds
@@ -114,6 +115,7 @@ class Batch(Generic[P]):
     def add(self, op: str, *args: Any) -> Answer[Any]:
         """Adds an operation by its own name."""
         number = len(self._calls)
+        leave_to_host(self._proxy._at, op, args, "batch")
         self._calls.append({"op": op, "args": list(args)})
         return Answer(lambda: self._result(number))
 

@@ -9,6 +9,7 @@ from ._operations import HostOperations
 from .actor_names import Key, actor_at
 from .actor_proxies import OwnActors, proxy_class
 from .calls import guarded
+from .comparisons import filling_of, note_stored
 from .errors import BadArguments, Denied, HoldfastError, RemoteTraceback, Unavailable
 from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
 from .listeners import ListenerNotice
@@ -26,7 +27,7 @@ from .states import States
 from .sync import Connection
 from .times import Time, host_wait, in_seconds
 from .together import Together
-from .values import Reference, encoded
+from .values import Reference
 
 if TYPE_CHECKING:
     from .actors import Actor
@@ -42,14 +43,15 @@ class _Objects(Objects):
 
     def _make(self, type: str, options: Dict[str, Any], fill: Optional[Tuple[Any, ...]] = None) -> Any:
         options = {**options, **self._lifetime}
-        filling = None if fill is None else (fill[0], encoded(fill[1:]))
+        filling = None if fill is None else filling_of(type, fill, self._line.opener)
         made = HostOperations(self._line, HOST).create(type, self._name, options)
         at = Reference(made["type"], made["name"], made["incarnation"])
         if self._name is None:
             proxy = proxy_of(self._line, at, Life(self._line, at.name))
         else:
             proxy = named(self._line, at, Asked(type, options, filling, 0))
-        if filling is not None and made["created"]:
+        if fill is not None and filling is not None and made["created"]:
+            note_stored(at, fill[0], fill[1:])
             proxy._send(*filling)
         return proxy
 

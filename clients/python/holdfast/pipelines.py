@@ -63,6 +63,8 @@ class Pipeline:
     Calls of one object run in their order. At the end, the block waits for all answers, and raises the first error that
     nobody has asked for. A pipeline can have any length: it forgets the answers that the program does not keep."""
 
+    waits = False
+
     def __init__(self, line: Any) -> None:
         self.settings, self._line = line.settings, line
         self._unsent: List[Call] = []

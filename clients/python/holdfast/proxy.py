@@ -6,6 +6,7 @@ import weakref
 from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
+from .comparisons import Steps, class_to_compare, comparison, holding, leave_to_host
 from .equality import key_in
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_program
@@ -123,10 +124,28 @@ class Proxy:
         set_(self, "_asked", None)
 
     def _call(self, op: str, *args: Any) -> Any:
+        arguments = encoded(args) if args else ""
+        if args and (holding or arguments[0] == '"') and (kind := class_to_compare(self._at, op, args)) is not None:
+            if self._line.waits:
+                return self._in_steps(comparison(kind, self._at.type, op, args, self._line.opener))
+            leave_to_host(self._at, op, args, "pipeline")
         try:
-            return self._send(op, encoded(args) if args else "")
+            return self._send(op, arguments)
         except TooLarge as refusal:
             return self._in_pages(Pages(self._at.type, op, args, refusal))
+
+    def _in_steps(self, steps: Steps) -> Any:
+        go_on: Callable[[Any], Any] = steps.send
+        outcome = None
+        while True:
+            try:
+                op, args = go_on(outcome)
+            except StopIteration as done:
+                return done.value
+            try:
+                go_on, outcome = steps.send, self._send(op, encoded(args))
+            except Exception as error:
+                go_on, outcome = steps.throw, error
 
     def _in_pages(self, pages: Pages) -> Any:
         one = pinned(self)

@@ -50,6 +50,8 @@ def retry_pause(tick: float, earlier: int) -> float:
 class Connection:
     """Calls a host, for all threads of this process. After a fork, the child has a connection of its own."""
 
+    waits = True  # whether call() returns the result, as that of a pipeline does not
+
     def __init__(self, settings: Settings, opener: Opener, is_spare: bool = False) -> None:
         """@param is_spare: whether it is made for a signal handler, which should start no thread"""
         self.settings, self.opener, self.is_spare = settings, opener, is_spare

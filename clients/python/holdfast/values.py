@@ -15,7 +15,7 @@ from typing import Any, Callable, Dict, Optional, Tuple, Type
 from . import numpy_values
 
 PROTOCOL = 4  # which every supported Python reads and writes
-_PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
+PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
 Find = Callable[[str, str], Any]  # the class for a module and a name in a pickle
 _text: Callable[[str], str] = json.encoder.encode_basestring_ascii  # in C, where there is such a thing
@@ -142,16 +142,17 @@ def encoded(arguments: Tuple[Any, ...]) -> str:
     return "[%s]" % ",".join(parts)
 
 
+def pickled(arguments: Any) -> bytes:
+    """As the host gets it."""
+    if type(arguments) is tuple and PLAIN.issuperset(map(type, arguments)):
+        return pickle.dumps(arguments, PROTOCOL)
+    out = io.BytesIO()
+    _Pickler(out, PROTOCOL).dump(arguments)
+    return out.getvalue()
+
+
 def _pickled(arguments: Any) -> str:
-    for each in arguments if type(arguments) is tuple else ((),):
-        if type(each) not in _PLAIN:
-            out = io.BytesIO()
-            _Pickler(out, PROTOCOL).dump(arguments)
-            data = out.getvalue()
-            break
-    else:
-        data = pickle.dumps(arguments, PROTOCOL)
-    return '"%s"' % binascii.b2a_base64(data, newline=False).decode("ascii")
+    return '"%s"' % binascii.b2a_base64(pickled(arguments), newline=False).decode("ascii")
 
 
 def encoded_named(arguments: Tuple[Any, ...], named: Dict[str, Any]) -> str:

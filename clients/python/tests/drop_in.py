@@ -13,6 +13,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing import managers
 from typing import Any, Callable, Iterator
 
+from . import equals
 from .waiting import Buffer, Mailbox, ways_of
 
 LATEST_S = 30
@@ -361,6 +362,18 @@ def proxies_in_other_processes(m: Any) -> Seen:
         child.start()
         child.join()
         yield results.get_nowait()
+
+
+@WITH_INSTANCES.append
+def instances_with_their_own_equality(m: Any) -> Seen:
+    for stored, equal, other in equals.TRIPLES:
+        items = m.list([0, other, stored, equal, stored])
+        yield equal in items, equal in m.list([other]), items.count(equal), items.index(equal), items.index(equal, -2)
+        yield items.remove(equal), repr(items[:]), raised(ValueError, m.list([other]).remove, equal)[0]
+        entries = m.dict({stored: 1})
+        entries[equal] = 2
+        yield equal in entries, other in entries, entries.setdefault(equal, 3), repr(entries.items())
+        yield entries.update([(other, 4), (equal, 5)]), entries.pop(equal), repr(entries.items())
 
 
 @WITH_INSTANCES.append

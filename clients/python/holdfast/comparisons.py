@@ -1,0 +1,331 @@
+"""Calls that compare instances with an equality of their own. This module does no I/O: it yields calls.
+
+The client reads what is stored, and uses Python's ==. To change something, it then passes the stored value in place of
+the program's. So the host still changes it atomically, and keys are stored as all versions store them."""
+import contextlib
+import itertools
+import operator
+import sys
+from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Sequence, Set, Tuple
+
+from .actor_names import proxy_type
+from .errors import Cancelled, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
+from .outages import tell
+from .own_equality import class_that_equals_others, name_of, unusual_class_in
+from .values import Opener, Reference, encoded, pickled
+
+MOST_ITEMS = 100_000  # that the client reads of a list for one search
+PREFIXES = (64, 4_096, MOST_ITEMS + 1)  # of a list. Each read is a snapshot, which pages would not be
+MOST_KEYS = 256  # each new key reads them all, so filling a dict takes quadratic time up to here
+MOST_HOLDING = 10_000
+
+Args = Tuple[Any, ...]
+Steps = Generator[Tuple[str, Args], Any, Any]  # yields calls, gets their results or errors, and returns the result
+
+# The objects into which this process has put an unusual instance, by name. Even a plain value may equal that.
+holding: Dict[str, type] = {}
+
+ONE, MANY, SEVERAL_SETS, ENTRIES = range(4)  # the shapes of an argument that has keys or items
+Place = Tuple[int, int]  # the position of an argument, and its shape
+
+
+def _each(names: str, place: Any) -> Dict[str, Any]:
+    return dict.fromkeys(names.split(), place)
+
+
+KEYS: Dict[str, Dict[str, Place]] = {
+    "dict": {**_each("compare_and_set contains delete expire get get_item increment persist pop pop_or put "
+                     "put_if_absent range_after remove_if replace set setdefault ttl", (0, ONE)),
+             **_each("get_many remove_many", (0, MANY)), **_each("put_many update", (0, ENTRIES))},
+    "set": {**_each("add add_if_absent contains discard remove remove_if_present", (0, ONE)),
+            **_each("isdisjoint issubset issuperset symmetric_difference symmetric_difference_update", (0, MANY)),
+            **_each("combine combine_in_place combine_over compare", (1, MANY)),
+            **_each("difference difference_update intersection intersection_update union update", (0, SEVERAL_SETS))}}
+ADDS_KEYS = frozenset("add add_if_absent combine_in_place increment put put_if_absent put_many set setdefault "
+                      "symmetric_difference_update update".split())
+NEW_ITEMS: Dict[str, Place] = {"append": (0, ONE), "insert": (1, ONE), "set": (1, ONE), "compare_and_set": (2, ONE),
+                               "extend": (0, MANY), "set_range": (1, MANY), "set_slice": (3, MANY)}
+# The position of the argument that an operation compares with stored values.
+VALUES: Dict[str, Dict[str, int]] = {
+    "list": {**_each("contains count index remove", 0), **_each("compare compare_and_set", 1)},
+    "dict": _each("compare compare_and_set remove_if", 1),
+    "namespace": {"compare_and_set": 1}, "value": {"compare_and_set": 0}}
+_OPERATORS = {"==": operator.eq, "!=": operator.ne, "<": operator.lt, "<=": operator.le, ">": operator.gt,
+              ">=": operator.ge}
+_CONTAINERS = (list, tuple, set, frozenset, dict)
+_OF_THE_CALL = (Cancelled, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout)  # errors of any call, also a read
+_warned: Set[str] = set()  # the names of classes
+_REPICKLED = "a stored instance has other data after unpickling, or has a nan"
+
+
+class _CannotKnow(Exception):
+    """Says why the host's answer has to do."""
+
+
+def warn(kind: type, why: str) -> None:
+    """Once for each class. It is a line in the log, because a program may turn Python's warnings into errors."""
+    name = name_of(kind)
+    if name not in _warned:
+        _warned.add(name)
+        tell("instances of %s are compared by their pickled data, and not by their own ==, because %s. The answer may "
+             "differ from that of multiprocessing. To be safe, compare a plain value, such as an id", name, why)
+
+
+def leave_to_host(at: Reference, op: str, args: Args, where: str) -> None:
+    """For a call that cannot wait for other calls."""
+    kind = class_to_compare(at, op, args)
+    if kind is not None:
+        warn(kind, "the call is part of a %s" % where)
+
+
+def filling_of(type: str, fill: Args, opener: Opener) -> Tuple[str, str]:
+    """The operation that fills a new object, and its encoded arguments. Of equal keys, the first one stays."""
+    op, args = fill[0], fill[1:]
+    arguments, place = encoded(args), KEYS.get(type, {}).get(op)
+    if place is not None and (kind := unusual_class_in(_values_at(place, args))) is not None:
+        first: Dict[Any, Any] = {}
+        try:
+            copies = iter(_copies(_values_at(place, args), opener))
+            with _running_their_code():
+                arguments = encoded(_replaced(place, args, lambda key: first.setdefault(next(copies), key)))
+        except _CannotKnow as why:
+            warn(kind, str(why))
+    return op, arguments
+
+
+def note_stored(at: Reference, op: str, args: Args) -> None:
+    """Remembers an object that gets unusual keys or items."""
+    place = NEW_ITEMS.get(op) if at.type == "list" else KEYS.get(at.type, {}).get(op) if op in ADDS_KEYS else None
+    if place is None or at.name in holding:
+        return
+    kind = class_that_equals_others(_values_at(place, args))
+    if kind is not None:
+        if len(holding) >= MOST_HOLDING:
+            holding.pop(list(holding)[0], None)
+        holding[at.name] = kind
+
+
+def class_to_compare(at: Reference, op: str, args: Args) -> Optional[type]:
+    """The class because of which the host cannot answer this call alone; None if it can."""
+    type = proxy_type(at)
+    if type not in VALUES and type not in KEYS:
+        return None
+    note_stored(at, op, args)
+    if op in ("at", "get_at"):
+        kind = unusual_class_in(_compared_at_path(args))
+        if kind is not None:
+            warn(kind, "the call has a path")
+        return None
+    compared = _compared(type, op, args)
+    kind = unusual_class_in(compared)
+    return holding.get(at.name) if kind is None and compared else kind
+
+
+def _compared(type: str, op: str, args: Args) -> List[Any]:
+    place, position = KEYS.get(type, {}).get(op), VALUES.get(type, {}).get(op)
+    return [*(_values_at(place, args) if place else ()), *(() if position is None else args[position:position + 1])]
+
+
+def _compared_at_path(args: Args) -> List[Any]:
+    """Only the host knows the type of the value at the path."""
+    if len(args) < 3 or not isinstance(args[1], str) or not isinstance(args[2], (list, tuple)):
+        return list(args[:1])
+    return [args[0], *(each for type in ("list", "dict", "set") for each in _compared(type, args[1], tuple(args[2])))]
+
+
+def _values_at(place: Place, args: Args) -> Sequence[Any]:
+    """The keys or items in an argument. If it has the wrong shape, the host says so."""
+    position, shape = place
+    if shape == ONE or position >= len(args):
+        return args[position:position + 1]
+    given = args[position]
+    if not isinstance(given, _CONTAINERS):
+        return ()
+    if shape == SEVERAL_SETS:
+        return [key for each in given if isinstance(each, _CONTAINERS) for key in each]
+    if shape == ENTRIES and not isinstance(given, dict):
+        return [pair[0] for pair in given if _is_pair(pair)]
+    return list(given)
+
+
+def _is_pair(value: Any) -> bool:
+    return isinstance(value, (list, tuple)) and len(value) == 2
+
+
+def _replaced(place: Place, args: Args, other: Callable[[Any], Any]) -> Args:
+    """The arguments with another key for each of `_values_at`, in the same order."""
+    def many(keys: Any) -> Any:
+        if not isinstance(keys, _CONTAINERS):
+            return keys
+        return (frozenset if isinstance(keys, frozenset) else set if isinstance(keys, set) else list)(map(other, keys))
+    position, shape = place
+    given = args[position]
+    if shape == ONE:
+        given = other(given)
+    elif shape == MANY:
+        given = many(given)
+    elif shape == SEVERAL_SETS:
+        given = [many(each) for each in given]
+    elif isinstance(given, dict):
+        given = {other(key): value for key, value in given.items()}
+    else:
+        given = [(other(pair[0]), pair[1]) if _is_pair(pair) else pair for pair in given]
+    return (*args[:position], given, *args[position + 1:])
+
+
+def comparison(kind: type, type: str, op: str, args: Args, opener: Opener) -> Steps:
+    """The calls that replace one for which `class_to_compare` has returned this class."""
+    place, position = KEYS.get(type, {}).get(op), VALUES.get(type, {}).get(op)
+    expected_size = None
+    try:
+        if place is not None:
+            args, expected_size = yield from _with_stored_keys(type, place, args, opener)
+        if position is not None and position < len(args):
+            value, = _copies([args[position]], opener)
+            if op == "compare":
+                return (yield from _compare(args[0], value))
+            if op in ("compare_and_set", "remove_if"):
+                return (yield from _change_if_equal(type, op, args, position, value))
+            return (yield from _search(op, value, *args[1:]))
+    except _CannotKnow as why:
+        warn(kind, str(why))
+    result = yield op, args
+    if expected_size is not None and op in ADDS_KEYS:
+        try:  # another client may just have added an equal key with other data
+            if (yield from _read("length")) != expected_size:
+                yield from _stored_keys(type)
+        except _CannotKnow as why:
+            warn(kind, str(why))
+        except _OF_THE_CALL:
+            pass  # the call itself has succeeded
+    return result
+
+
+@contextlib.contextmanager
+def _running_their_code() -> Iterator[None]:
+    """Earlier versions ran none of it, so it must not fail the call."""
+    try:
+        yield
+    except _CannotKnow:
+        raise
+    except Exception as error:
+        raise _CannotKnow("comparing them here raised %s: %s" % (type(error).__name__, error)) from None
+
+
+def _read(op: str, *args: Any) -> Steps:
+    try:
+        return (yield op, args)
+    except _OF_THE_CALL:
+        raise
+    except Exception as error:  # no permission, a class that this program lacks, and whatever unpickling does
+        raise _CannotKnow("the stored values cannot be read here (%s: %s)" % (type(error).__name__, error)) from error
+
+
+def _copies(values: Sequence[Any], opener: Opener) -> List[Any]:
+    """The values as the server of multiprocessing would have them."""
+    data = pickled(tuple(values))
+    with _running_their_code():
+        try:
+            one, other = opener.loads(data), opener.loads(data)
+        except Exception:
+            if opener.instances:
+                raise
+            raise _CannotKnow("this manager lacks instances=True") from None
+        if one != other:  # programs rely on finding these by their data
+            raise _CannotKnow("an instance does not equal its own copy, so multiprocessing would never find it")
+    return list(one)
+
+
+def _search(op: str, item: Any, start: Any = 0, stop: Any = sys.maxsize) -> Steps:
+    with _running_their_code():
+        needs_all = op == "count" or min(start, stop) < 0
+    tried = None
+    while True:
+        for most in PREFIXES[-1:] if needs_all else PREFIXES:
+            items = yield from _read("get_slice", 0, most)
+            with _running_their_code():
+                indexes = (at for at in range(len(items))[start:stop] if items[at] == item)
+                found = list(itertools.islice(indexes, None if op == "count" else 1))
+            if found and not needs_all or len(items) < most:
+                break
+        else:
+            raise _CannotKnow("the list has more than %d items" % MOST_ITEMS)
+        if op in ("contains", "count"):
+            return len(found) if op == "count" else bool(found)
+        if not found:
+            raise ValueError("%r is not in list" % (item,) if op == "index" else "list.remove(x): x not in list")
+        if op == "index":
+            return found[0]
+        stored = (items[found[0]],)
+        tried = _new_attempt(stored, tried)
+        try:
+            return (yield "remove", stored)
+        except ValueError as error:  # somebody else has removed it
+            if isinstance(error, HoldfastError):
+                raise
+
+
+def _new_attempt(stored: Args, tried: Optional[str]) -> str:
+    """If the host does not find the same stored value twice, it never will."""
+    attempt = encoded(stored)
+    if attempt == tried:
+        raise _CannotKnow(_REPICKLED)
+    return attempt
+
+
+def _compare(sign: Any, other: Any) -> Steps:
+    if (yield from _read("length")) > MOST_ITEMS:
+        raise _CannotKnow("the object has more than %d items" % MOST_ITEMS)
+    contents = yield from _read("copy")
+    with _running_their_code():
+        return bool(_OPERATORS[sign](contents, other))
+
+
+def _change_if_equal(type: str, op: str, args: Args, position: int, expected: Any) -> Steps:
+    tried = None
+    while not (yield op, args):
+        try:
+            stored = yield from _read("get_item" if type == "dict" else "get", *args[:position])
+        except _CannotKnow as why:
+            if isinstance(why.__cause__, LookupError) or type == "namespace" and not (
+                    yield from _read("contains", args[0])):
+                return False
+            raise
+        with _running_their_code():
+            if not stored == expected:
+                return False
+        tried = _new_attempt((stored,), tried)
+        args = (*args[:position], stored, *args[position + 1:])
+    return True
+
+
+def _stored_keys(type: str) -> Steps:
+    """@return each key by itself"""
+    if (yield from _read("length")) > MOST_KEYS:
+        raise _CannotKnow("the %s has more than %d entries" % (type, MOST_KEYS))
+    keys = yield from _read("keys" if type == "dict" else "members")
+    with _running_their_code():
+        stored = {key: key for key in keys}
+    if len(stored) < len(keys):
+        raise _CannotKnow("the %s has equal keys with different data" % type)
+    return stored
+
+
+def _with_stored_keys(type: str, place: Place, args: Args, opener: Opener) -> Steps:
+    """@return the arguments with the stored key for each that has one, and the size once the others are added"""
+    keys = _values_at(place, args)
+    copies = _copies(keys, opener)
+    if not keys or place[1] == ONE and (yield "contains", (keys[0],)):
+        return args, None
+    stored = yield from _stored_keys(type)
+    size = len(stored)
+    with _running_their_code():
+        chosen = [stored.setdefault(copy, key) for copy, key in zip(copies, keys)]
+    changed = [new for key, new in zip(keys, chosen) if new is not key and encoded((new,)) != encoded((key,))]
+    if changed:
+        if place[1] == ONE and not (yield "contains", (chosen[0],)):
+            raise _CannotKnow(_REPICKLED)
+        remaining = iter(chosen)
+        with _running_their_code():
+            args = _replaced(place, args, lambda _: next(remaining))
+    return args, len(stored) if len(stored) > size else None
