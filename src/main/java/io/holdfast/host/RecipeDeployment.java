@@ -11,8 +11,11 @@ import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -27,8 +30,19 @@ public final class RecipeDeployment {
   private RecipeDeployment() {
   }
 
-  static Future<Void> deploy(Recipe recipe, CallRules rules, ContextInternal context) {
+  /** See {@link Recipes#useBeans}. */
+  public static void useBeans(Vertx vertx, Supplier<Map<String, Object>> ofContainer) {
+    VertxHost.of(vertx).recipes().useBeans(ofContainer);
+  }
+
+  /** See {@link Recipes#confirm}. */
+  public static Future<Void> confirm(Vertx vertx) {
+    return VertxHost.of(vertx).recipes().confirm();
+  }
+
+  static Future<Void> deploy(Recipe given, CallRules rules, ContextInternal context) {
     VertxHost slot = VertxHost.of(context.owner());
+    Recipe recipe = given.withBeans(slot.recipes().beans());
     return OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
         .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context))).onSuccess(added -> {
           if (slot.lacksHost()) {

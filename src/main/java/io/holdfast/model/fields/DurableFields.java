@@ -25,10 +25,10 @@ public final class DurableFields {
   private static final int DEPTH_AROUND = 8;
 
   private final FieldLayouts layouts;
-  private final FactoryObjects made;
   private final NestedConstructors constructors;
   private final StateMemory memory = new StateMemory();
   private final Bytes bytes = new Bytes();
+  private FactoryObjects made;
   private byte[] last; // the JSON that is stored; null for none
   private int objects = 4; // in that state
 
@@ -45,7 +45,7 @@ public final class DurableFields {
   public DurableFields(Object instance, FieldChoice choice) {
     layouts = new FieldLayouts(instance.getClass(), choice);
     constructors = new NestedConstructors(layouts);
-    made = new FactoryObjects(instance, layouts);
+    made = new FactoryObjects(instance, layouts, null);
     requireFields(instance.getClass(), choice.without(), "without()");
     requireFields(instance.getClass(), choice.only(), "only()");
     if (made.root == null) {
@@ -90,6 +90,9 @@ public final class DurableFields {
    */
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
+    if (!layouts.choice.beans().isEmpty()) { // the state decides which of them are data
+      made = new FactoryObjects(made.root.object, layouts, state);
+    }
     try {
       return new FieldReader(layouts, made, constructors, memory).readInstance(state);
     } catch (StackOverflowError e) {

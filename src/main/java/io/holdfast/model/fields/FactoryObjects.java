@@ -7,6 +7,8 @@ import io.holdfast.model.fields.FieldLayout.OfArray;
 import io.holdfast.model.fields.FieldLayout.Refused;
 import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +29,7 @@ final class FactoryObjects {
   /** Deeper objects are restored as copies, so that a long chain needs no deep recursion. */
   private static final int DEEPEST_HOME = 16;
   private static final int LONGEST_PATH = 400;
+  private static final Home OF_BEAN = new Home(null, null);
 
   /** An object that is restored in place for as long as it stays in its field. */
   static final class Home {
@@ -38,6 +41,10 @@ final class FactoryObjects {
     final Map<String, Object> given = new HashMap<>();
     /** By their names: how the fields began that may be left out. */
     final Map<String, UnstoredFields.Start> starts = new HashMap<>();
+    /** Its collections of beans, each of which is a dependency until a call changes it. */
+    final Map<String, Object> beanLists = new HashMap<>();
+    /** Its data in the state that is being restored. Null unless the application has beans. */
+    Value stored;
 
     Home(Object object, FieldLayout layout) {
       this.object = object;
@@ -53,20 +60,23 @@ final class FactoryObjects {
   private record Visit(Object object, String path, Home parent, String name, int depth) {
   }
 
-  /** A collection of addresses, which is a dependency until a call changes it. */
+  /** A collection of addresses or beans, which is a dependency until a call changes it. */
   private record AddressList(String path, UnstoredFields.Start start) {
   }
 
   final Home root;
   private final FieldLayouts layouts;
+  private final ContainerBeans beans;
   private final Map<Object, String> paths = new IdentityHashMap<>(); // of what is never stored
   private final Map<String, Object> byPath = new HashMap<>();
   private final Map<Object, AddressList> addressLists = new IdentityHashMap<>(2);
   private final Set<Object> listedAddresses = Collections.newSetFromMap(new IdentityHashMap<>(2));
   private final Set<String> leftOut = new TreeSet<>();
 
-  FactoryObjects(Object instance, FieldLayouts layouts) {
+  /** @param state what the instance is about to get; null for nothing */
+  FactoryObjects(Object instance, FieldLayouts layouts, DictValue state) {
     this.layouts = layouts;
+    beans = new ContainerBeans(layouts.choice.beans(), instance, state);
     Home above = new Home(null, null);
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Visit> unstored = new ArrayList<>();
@@ -75,7 +85,8 @@ final class FactoryObjects {
     while (!inFields.isEmpty() || !inItems.isEmpty()) {
       Visit next = inFields.isEmpty() ? inItems.poll() : inFields.poll();
       FieldLayout layout = next.object == null ? null : layouts.of(next.object.getClass());
-      if (layout instanceof Given || layout != null && next.object.getClass() == Object.class) {
+      if (layout instanceof Given || layout != null && next.object.getClass() == Object.class
+          || beans.include(next.object) && !isStoredBean(next)) {
         give(next);
       } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
         look(next, layout, visit -> (visit.parent == null ? inItems : inFields).add(visit), unstored::add);
@@ -83,6 +94,17 @@ final class FactoryObjects {
     }
     unstored.stream().filter(visit -> !seen.contains(visit.object)).forEach(this::give);
     root = above.children.get("");
+  }
+
+  /** A program that stored a bean's data before it had told Holdfast of its beans must keep that data. */
+  private boolean isStoredBean(Visit bean) {
+    Value stored = bean.parent == null ? null : beans.storedIn(bean.parent, bean.name);
+    if (stored != null && !stored.equals(DictValue.of()) && !beans.include(bean.parent.object)) {
+      layouts.warnings.add(UnfitField.doubt(bean.path, "holds a bean, but the state already has its data, so that is "
+          + "still stored and restored; name the field in without() if the bean is only a dependency")
+          .at(List.of(bean.path)));
+    }
+    return stored != null || beans.isReferredInto(bean.path);
   }
 
   private void give(Visit visit) {
@@ -105,6 +127,7 @@ final class FactoryObjects {
         : new Home(object, layout);
     if (home != null) {
       visit.parent.children.put(visit.name, home);
+      home.stored = beans.storedIn(visit.parent, visit.name);
     }
     String path = visit.path.length() > LONGEST_PATH ? visit.path : visit.path.isEmpty() ? "" : visit.path + ".";
     if (layout instanceof Holding holding && holding.sharesPart()) {
@@ -120,6 +143,10 @@ final class FactoryObjects {
           addressLists.putIfAbsent(value,
               new AddressList(path + slot.name, UnstoredFields.startOf(slot, value, layouts)));
           listedAddresses.addAll(UnstoredFields.itemsOf(value));
+        } else if (home != null && slot.isStored && beans.fill(value)) {
+          home.beanLists.put(slot.name, value);
+          byPath.put(path + slot.name, value);
+          addressLists.putIfAbsent(value, new AddressList(path + slot.name, UnstoredFields.withContents(value)));
         }
         (slot.isStored ? stored : unstored).accept(new Visit(value,
             path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1));
@@ -163,12 +190,27 @@ final class FactoryObjects {
   /** Where the factory has put this dependency or function; null if it has not. */
   String pathOf(Object object) {
     AddressList list = addressLists.isEmpty() ? null : addressLists.get(object);
-    return list != null && UnstoredFields.hasSameAddresses(list.start, object) ? list.path : paths.get(object);
+    String path = list != null && UnstoredFields.hasSameAddresses(list.start, object) ? list.path : paths.get(object);
+    return path != null ? path : beans.pathOf(object);
+  }
+
+  /** Whether the field still has the collection of beans that the factory has put there, with the same items. */
+  boolean hasBeanList(Home home, String name, Object value) {
+    return !home.beanLists.isEmpty() && value != null && home.beanLists.get(name) == value && pathOf(value) != null;
+  }
+
+  /**
+   * What a writer finds in a place; null for nothing that could be filled. An object that has replaced a bean is marked
+   * like one that has replaced data, or a reader would take it for the data of that bean.
+   */
+  Home childOf(Home home, String name) {
+    Home child = home == null ? null : home.children.get(name);
+    return child == null && home != null && beans.include(home.given.get(name)) ? OF_BEAN : child;
   }
 
   /** Returns null if the factory has put nothing there. */
   Object at(String path) {
-    return byPath.get(path);
+    return byPath.getOrDefault(path, beans.at(path));
   }
 
   /** The paths of the fields that are not stored. */

@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import java.lang.reflect.Field;
+import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -11,9 +12,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param without the fields that are not stored
  * @param only if it names any field of a class, the other fields of that class are not stored
  * @param isRebuilt whether a hook runs after each restore, so that transient and new fields need no warning
+ * @param beans the objects of the application's container by their names, which are dependencies
  */
 @ApiStatus.Internal
-public record FieldChoice(Set<String> without, Set<String> only, boolean isRebuilt) {
+public record FieldChoice(Set<String> without, Set<String> only, boolean isRebuilt, Map<String, Object> beans) {
+  public FieldChoice(Set<String> without, Set<String> only, boolean isRebuilt) {
+    this(without, only, isRebuilt, Map.of());
+  }
+
   public FieldChoice(Set<String> without, Set<String> only) {
     this(without, only, false);
   }

@@ -176,7 +176,7 @@ final class FieldReader {
     }
   }
 
-  private static boolean isOfMaker(Value stored) {
+  static boolean isOfMaker(Value stored) {
     return !(stored instanceof DictValue dict) || dict.get(MADE) != null || dict.get(CLASS) == null;
   }
 
@@ -185,7 +185,7 @@ final class FieldReader {
    *
    * @param used gets those names
    */
-  private static Value storedField(DictValue owner, Slot slot, Set<String> used) {
+  static Value storedField(DictValue owner, Slot slot, Set<String> used) {
     Value found = null;
     List<String> names = new ArrayList<>(List.of(slot.name));
     names.addAll(slot.formerNames);

@@ -145,7 +145,8 @@ final class FieldWriter {
       for (Slot slot : layout.slots) {
         Home child = home.children.get(slot.name);
         if (child != null && child.object == slot.get(home.object) && !slot.isGivenUp
-            && !(slot.holdsAddresses && made.pathOf(child.object) != null)) {
+            && !(slot.holdsAddresses && made.pathOf(child.object) != null)
+            && !made.hasBeanList(home, slot.name, child.object)) {
           reserve(child);
         }
       }
@@ -392,8 +393,7 @@ final class FieldWriter {
       fields(object, own, home, maker);
     } else if (layout instanceof Holding holding) {
       out.writeFieldName(VALUE);
-      write(holding.part().apply(object), holding.partType().apply(declared),
-          home == null ? null : home.children.get(""));
+      write(holding.part().apply(object), holding.partType().apply(declared), made.childOf(home, ""));
     } else if (layout instanceof Items items) {
       Object rule = ruleToWrite(object, items, declared, maker);
       if (rule != null) {
@@ -568,7 +568,7 @@ final class FieldWriter {
       progress.put(value, Progress.WRITTEN);
       define(value, layouts.of(value.getClass()), slot.type, null, Maker.CONSTRUCTOR);
     } else {
-      write(value, slot.type, home == null ? null : home.children.get(slot.name));
+      write(value, slot.type, made.childOf(home, slot.name));
     }
     for (int i = 0; i < slot.formerNames.size(); i++) {
       String former = slot.formerNames.get(i);
@@ -587,6 +587,7 @@ final class FieldWriter {
           || value instanceof SocketAddress && !StoredAddresses.include(value);
     }
     return !slot.isStored || !isScalar && (home.given.get(slot.name) == value
+        || made.hasBeanList(home, slot.name, value)
         || layouts.of(value.getClass()) instanceof Given given && !given.isFunction() && !isStoredAddress(value));
   }
 

@@ -35,7 +35,11 @@ final class UnstoredFields {
   }
 
   static Start startOf(Slot slot, Object value, FieldLayouts layouts) {
-    return new Start(value, slot.holdsAddresses ? contentsOf(value) : summaryOf(value, layouts));
+    return slot.holdsAddresses ? withContents(value) : new Start(value, summaryOf(value, layouts));
+  }
+
+  static Start withContents(Object value) {
+    return new Start(value, contentsOf(value));
   }
 
   /** Whether a field of addresses is still as the factory has made it. */

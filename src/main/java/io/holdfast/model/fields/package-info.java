@@ -11,7 +11,8 @@
  *       tables: {@code JdkScalars}, {@code JdkHolders} and {@code JdkContainers}. Any other JDK class is refused.
  *   <li>{@code FactoryObjects} remembers what the factory has made. An object that is still in its field is restored
  *       in place, so it keeps its comparator, and whatever has captured it. {@code Dependencies} and functions are
- *       never stored: the state only says where the factory has put them.
+ *       never stored: the state only says where the factory has put them. The same holds for
+ *       {@code ContainerBeans}.
  *   <li>An object that a call has made is restored without a constructor, unless the state lacks one of its fields.
  *       {@code NestedObjects} has those rules. {@code JdkAccess} keeps a record's checks and a map's eviction out.
  *   <li>Hash codes differ between JVMs, so each {@code Keyed} collection places its items when all is read. {@code

@@ -8,6 +8,7 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.value.DictValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ public final class Recipe implements Cloneable {
   private Set<Class<?>> remote = Set.of();
   private JavaType typed;
   private List<Hook<?>> hooks = List.of();
+  private Supplier<Map<String, Object>> beans = Map::of;
 
   private record Hook<T>(Class<T> type, Consumer<? super T> code) {
     void runOn(Object instance) {
@@ -139,6 +141,11 @@ public final class Recipe implements Cloneable {
     return with(copy -> copy.typed = generic);
   }
 
+  /** Gives it the objects of the application's container by their names. They are asked for after each factory call. */
+  public Recipe withBeans(Supplier<Map<String, Object>> ofContainer) {
+    return with(copy -> copy.beans = ofContainer);
+  }
+
   public boolean hasHooks() {
     return !hooks.isEmpty();
   }
@@ -207,7 +214,7 @@ public final class Recipe implements Cloneable {
   /** Returns null for a singleton without a state form. Throws {@link HoldfastException} if it cannot be stored. */
   InstanceState stateOf(Object instance) {
     if (!(instance instanceof StateForm)) {
-      return storesFields ? new FieldState(instance, new FieldChoice(without, only, hasHooks())) : null;
+      return storesFields ? new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get())) : null;
     }
     try {
       return new FormState(instance, StateModel.ofStanding(instance.getClass()));

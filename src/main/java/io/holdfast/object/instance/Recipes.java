@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -25,6 +26,7 @@ public final class Recipes {
   final IdleRounds rounds = new IdleRounds();
   private final Map<String, List<Deployed>> byName = new ConcurrentHashMap<>();
   private final AtomicReference<Runner> runner = new AtomicReference<>(NO_HOST);
+  private volatile Supplier<Map<String, Object>> beans = Map::of;
 
   /** One deployment of a recipe. */
   public static final class Deployed {
@@ -141,6 +143,20 @@ public final class Recipes {
 
   public List<Deployed> all() {
     return byName.values().stream().map(all -> all.get(0)).toList();
+  }
+
+  /** The outcome that their deployments would have had if the host had been there first. */
+  public Future<Void> confirm() {
+    return Future.all(all().stream().map(runner()::deployed).toList()).mapEmpty();
+  }
+
+  /** As in {@link Recipe#withBeans}, for the recipes that are deployed from now on. */
+  public void useBeans(Supplier<Map<String, Object>> ofContainer) {
+    beans = ofContainer;
+  }
+
+  public Supplier<Map<String, Object>> beans() {
+    return beans;
   }
 
   Runner runner() {
