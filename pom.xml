@@ -34,6 +34,9 @@
     <mvstore.version>2.4.240</mvstore.version>
     <aws.version>2.59.7</aws.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- the oldest and the newest Spring Boot that the auto-configuration is compiled against -->
+    <boot3.version>3.5.16</boot3.version>
+    <boot4.version>4.2.0</boot4.version>
     <htm.version>3.1.1</htm.version>
     <junit.version>5.13.4</junit.version>
     <!-- the launcher sets the same options, except for the first two. Vert.x encrypts each TLS key that it loads -->
@@ -229,6 +232,35 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- This and the next two: for io.holdfast.spring. Only an application brings them, so no jar of ours has them. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${boot3.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${boot3.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Boot 4 has its health classes here -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <version>${boot4.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- marks what is not the API -->
       <groupId>org.jetbrains</groupId>
       <artifactId>annotations</artifactId>
@@ -313,13 +345,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- this and the next: frameworks whose proxies the tests share -->
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-aop</artifactId>
-      <version>6.2.12</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
+      <!-- a framework whose proxies the tests share, beside those of Spring -->
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
       <version>7.0.0</version>
@@ -746,6 +772,15 @@
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- without Spring, these classes could not be loaded -->
+                  <artifact>io.holdfast:holdfast</artifact>
+                  <excludes>
+                    <exclude>io/holdfast/spring/**</exclude>
+                    <exclude>META-INF/spring*</exclude>
+                    <exclude>META-INF/spring/**</exclude>
                   </excludes>
                 </filter>
                 <!-- These contain copies of other libraries, whose own jars bring the same files. -->

@@ -32,6 +32,7 @@ class DependencyDirectionTest {
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
         .layer("testing").definedBy("io.holdfast.testing..")
+        .layer("spring").definedBy("io.holdfast.spring..")
         .layer("undo").definedBy("io.holdfast.undo..")
         .layer("archive").definedBy("io.holdfast.archive..")
         .layer("server").definedBy("io.holdfast.server..")
@@ -62,9 +63,10 @@ class DependencyDirectionTest {
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
         .whereLayer("testing").mayNotBeAccessedByAnyLayer()
+        .whereLayer("spring").mayNotBeAccessedByAnyLayer()
         .whereLayer("undo").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("archive").mayOnlyBeAccessedByLayers("cli", "undo")
-        .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
+        .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli", "spring")
         .whereLayer("demo").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli", "server")
         .whereLayer("api").mayOnlyBeAccessedByLayers("cli", "http")
@@ -72,13 +74,13 @@ class DependencyDirectionTest {
         .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo")
         .whereLayer("connection").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("pickle").mayOnlyBeAccessedByLayers("cli", "bridge", "python", "connection")
-        .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo")
+        .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo", "spring")
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client", "archive", "undo", "testing")
+            "client", "archive", "undo", "testing", "spring")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
-        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host", "undo")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host", "undo", "spring")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
             "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
@@ -89,6 +91,12 @@ class DependencyDirectionTest {
             "archive", "undo")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheAutoConfigurationNeedsSpring() {
+    noClasses().that().resideOutsideOfPackage("io.holdfast.spring").should().dependOnClassesThat()
+        .resideInAPackage("org.springframework..").check(CLASSES);
   }
 
   @ParameterizedTest

@@ -213,6 +213,12 @@ public final class SharedObjects implements ProxiesWithOptions {
     return CallFutures.map(BridgePath.connect(vertx, address, 0, true), path -> over(vertx, path));
   }
 
+  /** A client of a host that will start on this Vert.x instance. Its calls and their deadlines wait for that. */
+  @ApiStatus.Internal
+  public static SharedObjects beforeHost(Vertx vertx, Future<Host> serving) {
+    return over(vertx, new EarlyPath(serving));
+  }
+
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */
   @ApiStatus.Internal
   public static SharedObjects over(Vertx vertx, CallPath path) {

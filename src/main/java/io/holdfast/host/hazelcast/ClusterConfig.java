@@ -8,6 +8,8 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MultiMapConfig;
 import io.holdfast.host.ClusterOptions;
 import java.io.FileNotFoundException;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The configuration of a node's Hazelcast member. */
@@ -15,6 +17,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ClusterConfig {
   /** The classes that the data structures of the event bus and of Hazelcast consist of. */
   private static final String[] TRUSTED = {"io.vertx.", "com.hazelcast.", "java.", "[B"};
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final int LOCAL_PORTS = 12;
 
   private ClusterConfig() {
   }
@@ -23,7 +27,8 @@ public final class ClusterConfig {
   public static Config of(ClusterOptions options) {
     Config config;
     try {
-      config = options.getFile() == null ? ofAddresses(options) : new FileSystemXmlConfig(options.getFile().toFile());
+      config = options.getFile() == null ? ofAddresses(options.getSeeds())
+          : new FileSystemXmlConfig(options.getFile().toFile());
     } catch (FileNotFoundException e) {
       throw new IllegalArgumentException("the cluster configuration " + options.getFile()
           + " does not exist; give the path of a Hazelcast configuration such as cluster.xml");
@@ -45,8 +50,19 @@ public final class ClusterConfig {
     return config;
   }
 
+  /** For nodes on this machine, which no other machine can reach. They take the first free ports from the given one. */
+  public static Config onLoopback(int firstPort) {
+    Config config = ofAddresses(IntStream.range(firstPort, firstPort + LOCAL_PORTS)
+        .mapToObj(port -> LOOPBACK + ":" + port).toList())
+        .setProperty("hazelcast.socket.bind.any", "false")
+        .setProperty("hazelcast.local.localAddress", LOOPBACK);
+    config.getNetworkConfig().setPort(firstPort).setPortAutoIncrement(true).setPortCount(LOCAL_PORTS);
+    config.getSerializationConfig().setJavaSerializationFilterConfig(filter());
+    return config;
+  }
+
   /** Nodes find each other by their addresses alone. cluster.xml explains the properties. */
-  private static Config ofAddresses(ClusterOptions options) {
+  private static Config ofAddresses(List<String> seeds) {
     Config config = new Config().setClusterName("holdfast")
         .setProperty("hazelcast.phone.home.enabled", "false")
         .setProperty("hazelcast.metrics.enabled", "false")
@@ -66,7 +82,7 @@ public final class ClusterConfig {
     join.getAutoDetectionConfig().setEnabled(false);
     join.getMulticastConfig().setEnabled(false);
     join.getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(2);
-    options.getSeeds().forEach(join.getTcpIpConfig()::addMember);
+    seeds.forEach(join.getTcpIpConfig()::addMember);
     config.addMultiMapConfig(new MultiMapConfig("__vertx.subs").setBackupCount(1)
         .setValueCollectionType(MultiMapConfig.ValueCollectionType.SET));
     return config;

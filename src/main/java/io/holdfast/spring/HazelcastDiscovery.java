@@ -1,0 +1,60 @@
+package io.holdfast.spring;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.InvalidConfigurationException;
+import io.holdfast.host.hazelcast.ClusterConfig;
+import io.holdfast.server.settings.Setting;
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertx.spi.cluster.hazelcast.ConfigUtil;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ResourceUtils;
+
+/** How the replicas find each other. A class of its own, because Hazelcast may be missing. */
+final class HazelcastDiscovery {
+  private static final Logger log = LoggerFactory.getLogger(HazelcastDiscovery.class);
+  /** Not Hazelcast's own 5701, where the application may have a cache. */
+  private static final int FIRST_PORT = 5801;
+
+  private HazelcastDiscovery() {
+  }
+
+  static ClusterManager manager(HoldfastProperties properties, ResourceLoader resources) {
+    return new HazelcastClusterManager(config(properties, resources));
+  }
+
+  /** Never Vert.x's default, with which anybody in the network could join by multicast and call all objects. */
+  static Config config(HoldfastProperties properties, ResourceLoader resources) {
+    Resource ofVertx = resources.getResource("classpath:cluster.xml");
+    Config config;
+    if (properties.valueOf(Setting.CLUSTER_CONFIG) instanceof String file) {
+      config = read(resources.getResource(ResourceUtils.isUrl(file) ? file : "file:" + file));
+    } else if (System.getProperty("vertx.hazelcast.config") != null) {
+      config = ConfigUtil.loadConfig();
+    } else if (ofVertx.exists()) {
+      config = read(ofVertx);
+    } else {
+      log.info("looking for other replicas on this machine only; for several machines, set "
+          + "holdfast.cluster.config-file");
+      config = ClusterConfig.onLoopback(FIRST_PORT).setClusterName(
+          Objects.toString(properties.valueOf(Setting.CLUSTER_NAME), properties.applicationName()));
+    }
+    config.getProperties().putIfAbsent("hazelcast.logging.type", "slf4j");
+    return config.setProperty("hazelcast.shutdownhook.enabled", "false"); // the host needs it to hand over
+  }
+
+  private static Config read(Resource file) {
+    try (InputStream in = file.getInputStream()) {
+      return Config.loadFromStream(in);
+    } catch (IOException | InvalidConfigurationException e) {
+      throw new StartFailure("cannot use " + file.getDescription() + ": " + e.getMessage() + "; set "
+          + "holdfast.cluster.config-file to a Hazelcast configuration in XML or YAML", null);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.holdfast.spring;
+
+import io.holdfast.server.settings.Setting;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.spi.cluster.ClusterManager;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
+
+/** The Vert.x of an application that has none. It is clustered if the properties need that. */
+final class ProvidedVertx implements DisposableBean {
+  private static final String HAZELCAST = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
+
+  private final Vertx vertx;
+
+  /** @param given null unless the application has a cluster manager */
+  ProvidedVertx(HoldfastProperties properties, VertxOptions ofApplication, ClusterManager given,
+      ResourceLoader resources) {
+    VertxOptions options = new VertxOptions(ofApplication);
+    if (properties.valueOf(Setting.EVENT_LOOPS) instanceof Long loops && loops > 0) {
+      options.setEventLoopPoolSize(loops.intValue());
+    }
+    if (properties.valueOf(Setting.CLUSTER_EVENT_BUS_PORT) instanceof Long port) {
+      options.getEventBusOptions().setPort(port.intValue());
+    }
+    if (given == null && !properties.needsClusteredVertx()) {
+      vertx = Vertx.vertx(options);
+      return;
+    } else if (given == null && !ClassUtils.isPresent(HAZELCAST, ProvidedVertx.class.getClassLoader())) {
+      throw new StartFailure("a clustered Vert.x needs io.vertx:vertx-hazelcast; depend on io.holdfast:holdfast-host, "
+          + "which brings it, or define a ClusterManager bean", null);
+    }
+    ClusterManager manager = given != null ? given : HazelcastDiscovery.manager(properties, resources);
+    vertx = StartFailure.await(Vertx.builder().with(options).withClusterManager(manager).buildClustered(),
+        "Vert.x cannot join its cluster");
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  @Override
+  public void destroy() {
+    StopStep.await(vertx::close);
+  }
+}

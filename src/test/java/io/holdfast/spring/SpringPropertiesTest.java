@@ -1,0 +1,181 @@
+package io.holdfast.spring;
+
+import static io.holdfast.spring.Applications.environment;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.hazelcast.config.Config;
+import io.holdfast.kit.GeneratedFile;
+import io.holdfast.kit.LogLines;
+import io.holdfast.server.settings.Setting;
+import io.holdfast.server.settings.SettingDescription;
+import io.holdfast.server.settings.Settings;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.DefaultResourceLoader;
+
+class SpringPropertiesTest {
+  private static final Path METADATA = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+
+  private static HoldfastProperties properties(Environment environment) {
+    return new HoldfastProperties(environment, SpringPropertiesTest.class.getClassLoader());
+  }
+
+  private static Settings settings(Environment environment) {
+    Settings settings = Settings.ofVerticle(properties(environment).hostConfig(false),
+        new Settings.Embedding(SpringPropertiesTest.class.getClassLoader(), false));
+    assertThat(settings.problems()).isEmpty();
+    return settings;
+  }
+
+  private static Environment variables(Map<String, Object> variables) {
+    StandardEnvironment environment = environment();
+    environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource(
+        StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
+    return environment;
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = Setting.class, mode = EnumSource.Mode.EXCLUDE, names = "QUOTAS")
+  void everySettingBindsInKebabCaseInCamelCaseAndFromBothFormsOfVariable(Setting setting) {
+    SettingDescription described = new SettingDescription(setting);
+    Object value = switch (described.shape()) {
+      case TEXT -> "json";
+      case LISTENER -> "127.0.0.1:0";
+      case FLAG -> !(Boolean) described.absent();
+      case NUMBER, BYTES -> 2L;
+      case MILLISECONDS -> 2_000L;
+      case TEXTS, QUOTAS -> List.of("info", "warn");
+    };
+    String text = value instanceof List ? "info, warn" : value.toString();
+    String name = HoldfastProperty.nameOf(setting);
+    String variable = name.toUpperCase(Locale.ROOT).replace('.', '_');
+
+    try (LogLines log = new LogLines(UnknownProperties.class)) {
+      for (Environment environment : List.of(environment(name + "=" + text),
+          environment("holdfast." + setting.key() + "=" + text), variables(Map.of(variable.replace("-", ""), text)),
+          variables(Map.of(variable.replace('-', '_'), text)))) {
+        assertThat(properties(environment).valueOf(setting)).isEqualTo(value);
+        settings(environment);
+      }
+      assertThat(log.messages()).isEmpty();
+    }
+  }
+
+  @Test
+  void durationsSizesListsAndMapsHaveTheFormsOfSpring() {
+    Settings settings = settings(environment("holdfast.grace-ms=5s", "holdfast.journal.snapshot-bytes=2MB",
+        "holdfast.cluster.join[0]=a:1", "holdfast.cluster.join[1]=b:2", "holdfast.declare.jobs=queue,maxsize=10",
+        "holdfast.declare[shop/total]=counter", "holdfast.quotas[0].names=shop/*", "holdfast.quotas[0].bytes=1KB",
+        "holdfast.quotas[1].user=7", "holdfast.quotas[1].objects=3", "holdfast.bridge=false",
+        "holdfast.cluster.address=${POD_IP:}", "holdfast.limits="));
+
+    assertThat(settings.whole(Setting.GRACE)).isEqualTo(5_000);
+    assertThat(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES)).isEqualTo(2 << 20);
+    assertThat(settings.texts(Setting.CLUSTER_JOIN)).containsExactly("a:1", "b:2");
+    assertThat(settings.texts(Setting.DECLARE)).containsExactly("jobs=queue,maxsize=10", "shop/total=counter");
+    assertThat(settings.quotas()).hasSize(2);
+    assertThat(settings.text(Setting.CLUSTER)).isNull();
+    assertThat(List.of(Setting.BRIDGE, Setting.PYTHON, Setting.HTTP))
+        .allMatch(off -> settings.listening(off).isEmpty());
+    assertThat(settings(variables(Map.of("HOLDFAST_CLUSTER_JOIN_0", "a:1"))).texts(Setting.CLUSTER_JOIN))
+        .containsExactly("a:1");
+  }
+
+  @Test
+  void allWrongPropertiesAreReportedTogetherByTheirNamesAndWithoutTheValuesOfUnknownOnes() {
+    assertThatThrownBy(() -> properties(environment("holdfast.cluster.expect=10", "holdfast.client.kye=a secret",
+        "holdfast.config.data=x", "holdfast.config.bridge=x", "holdfast.throwing=java.lang.String",
+        "holdfast.quotas[0].names=a", "holdfast.quotas[0].items=many",
+        "holdfast.permitted.inbound=" + "a".repeat(5_000))))
+        .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.getMessage().lines()).hasSize(6))
+        .hasMessageContainingAll("holdfast.cluster.expect: invalid value '10'; use a whole number from 0 to 9",
+            "unknown property holdfast.client.kye; below holdfast.client there are addresses, certificate, ",
+            "holdfast.config is not read", "holdfast.throwing: invalid value", "holdfast.quotas: invalid value",
+            "holdfast.permitted.inbound: invalid value")
+        .hasMessageNotContaining("a secret");
+  }
+
+  @Test
+  void variablesOfKubernetesAreIgnoredAndAMisspelledOneGetsAWarning() {
+    try (LogLines log = new LogLines(UnknownProperties.class).quiet()) {
+      properties(variables(Map.of("HOLDFAST_PORT", "tcp://x:1", "HOLDFAST_SERVICE_HOST", "x", "HOLDFAST_AUTHKEY", "k",
+          "HOLDFAST_CLUSTER_EXPCT", "3")));
+      assertThat(log.messages()).singleElement().asString().startsWith("unknown property holdfast.cluster.expct;");
+    }
+  }
+
+  @Test
+  void theErrorsOfTheHostNameProperties() {
+    assertThat(HoldfastProperty.inWordsOfSpring("config: data: cannot use '/a/cluster.name': no data\n"
+        + "config: give cluster.address and cluster.secretFile, or set inMemory."))
+        .isEqualTo("holdfast.data: cannot use '/a/cluster.name': no data\n"
+            + "give holdfast.cluster.address and holdfast.cluster.secret-file, or set holdfast.in-memory.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"data=x, data=x, false", "cluster.expect=3, data=x, true", "calls-only=true, data=x, true",
+      "cluster.expect=3, cluster.address=a:1, false", "cluster.expect=3, client.addresses=a:1, false"})
+  void vertxIsClusteredOnlyIfNothingElseFindsTheOtherNodes(String one, String other, boolean isClustered) {
+    assertThat(properties(environment("holdfast." + one, "holdfast." + other)).needsClusteredVertx())
+        .isEqualTo(isClustered);
+  }
+
+  @Test
+  void replicasLookOnlyOnTheirMachineUnlessAFileSaysMore(@TempDir Path directory) throws IOException {
+    Config local = HazelcastDiscovery.config(properties(environment("spring.application.name=shop")),
+        new DefaultResourceLoader());
+    assertThat(local.getClusterName()).isEqualTo("shop");
+    assertThat(local.getNetworkConfig().getJoin().getMulticastConfig().isEnabled()).isFalse();
+    assertThat(local.getNetworkConfig().getJoin().getTcpIpConfig().getMembers()).allMatch(at -> at.startsWith("127."));
+    assertThat(local.getProperty("hazelcast.socket.bind.any")).isEqualTo("false");
+
+    Path file = directory.resolve("cluster.yaml");
+    HoldfastProperties withFile = properties(environment("holdfast.cluster.config-file=" + file));
+    assertThatThrownBy(() -> HazelcastDiscovery.config(withFile, new DefaultResourceLoader()))
+        .isInstanceOf(StartFailure.class).hasMessageContaining("cluster.yaml");
+    Files.writeString(file, "hazelcast:\n  cluster-name: own\n");
+    Config own = HazelcastDiscovery.config(withFile, new DefaultResourceLoader());
+    assertThat(own.getClusterName()).isEqualTo("own");
+    assertThat(own.getProperty("hazelcast.shutdownhook.enabled")).isEqualTo("false");
+  }
+
+  @Test
+  void theMetadataForIdesIsCurrent() throws IOException {
+    List<String> ofServe = List.of(HoldfastProperty.nameOf(Setting.LOG_LEVELS),
+        HoldfastProperty.nameOf(Setting.LOG_FORMAT));
+    String health = JsonObject.of("name", "management.health.holdfast.enabled", "type", "java.lang.Boolean",
+        "defaultValue", true, "description", "Whether to enable the health indicator of Holdfast.").encode();
+    GeneratedFile.check(METADATA, HoldfastProperty.ALL.stream().filter(each -> !ofServe.contains(each.name()))
+        .map(each -> "    " + metadataOf(each) + ",\n").collect(Collectors.joining("", "{\n  \"properties\": [\n",
+            "    " + health + "\n  ]\n}\n")), SpringPropertiesTest.class);
+    assertThat(new JsonObject(Files.readString(METADATA)).getJsonArray("properties")).hasSizeGreaterThan(50);
+  }
+
+  private static String metadataOf(HoldfastProperty<?> property) {
+    JsonObject entry = JsonObject.of("name", property.name(),
+        "type", property.type().getType().toString().replace(", ", ","));
+    Object absent = property.absent();
+    if (absent != null && !List.of().equals(absent)) {
+      entry.put("defaultValue", absent instanceof Duration time ? time.toSeconds() + "s"
+          : absent instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : absent);
+    }
+    return Json.encode(entry.put("description", HoldfastProperty.inWordsOfSpring(property.meaning())));
+  }
+}
