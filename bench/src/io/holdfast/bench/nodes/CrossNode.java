@@ -37,6 +37,8 @@ public final class CrossNode {
       rows(METHOD, new Work(Side.VERTX, Step.LATER_CONSUMER, "a consumer with as many changes of thread"), 1, 2)
           .limit(1),
       rows(METHOD, new Work(Side.VERTX, Step.SERVICE, "`vertx-service-proxy`"), 1, 2),
+      withoutHost("a method at a voter", Step.METHOD),
+      withoutHost("a durable counter", Step.COUNTER),
       onNode("set and get of a dict", Step.DICT, SHARED_DATA, 1.2, 1.5),
       rows(new Work(Side.BRIDGE, Step.METHOD, "a method over the bridge, with `Future`s"), RMI, 0.7, 4),
       rows(new Work(Side.BRIDGE_ON_LOOP, Step.METHOD, "a method over the bridge, after `connectOnThisLoop`"), RMI, 0.7,
@@ -61,6 +63,11 @@ public final class CrossNode {
   private static Stream<Comparison> onNode(String work, Step step, String against, double ofOne, double ofMany) {
     return rows(new Work(Side.HOLDFAST, step, work + " on another node"), new Work(Side.VERTX, step, against), ofOne,
         ofMany);
+  }
+
+  private static Stream<Comparison> withoutHost(String work, Step step) {
+    return rows(new Work(Side.GUEST, step, work + ", from a node without a host"),
+        new Work(Side.LINKED, step, "a node with an in-memory host"), 1, 1);
   }
 
   public static void main(String[] arguments) throws IOException {

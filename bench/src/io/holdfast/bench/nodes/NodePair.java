@@ -1,10 +1,15 @@
 package io.holdfast.bench.nodes;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 
 /** Two processes. The first has the data, and the second calls it. */
 final class NodePair implements AutoCloseable {
@@ -16,6 +21,7 @@ final class NodePair implements AutoCloseable {
   private static final int POOL_THREADS = Math.max(2, ForkJoinPool.getCommonPoolParallelism());
 
   private final List<Process> nodes = new ArrayList<>();
+  private final Path directory = Files.createTempDirectory(Path.of("target"), "bench-nodes");
 
   /** Starts two of {@link PairedNode}, and waits until they are ready. */
   NodePair(Side side) throws IOException {
@@ -28,7 +34,7 @@ final class NodePair implements AutoCloseable {
           "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + POOL_THREADS,
           "-Dio.netty.jfr.enabled=false", "-Dhazelcast.logging.type=slf4j", "-cp",
           System.getProperty("java.class.path"), PairedNode.class.getName(), side.name(), role,
-          Integer.toString(port)).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+          Integer.toString(port), directory.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
       nodes.add(node);
       lineOf(node);
     }
@@ -69,5 +75,10 @@ final class NodePair implements AutoCloseable {
   public void close() {
     nodes.forEach(Process::destroyForcibly);
     nodes.forEach(node -> node.onExit().join());
+    try (Stream<Path> files = Files.walk(directory)) {
+      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

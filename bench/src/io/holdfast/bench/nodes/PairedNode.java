@@ -11,12 +11,18 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.server.HostVerticle;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
 import java.util.stream.Stream;
@@ -26,7 +32,7 @@ import java.util.stream.Stream;
  * {@code USAGE} with its {@link Usage}. The second node also reads lines with a step, the number of callers and a time,
  * and answers each with the number of steps that it took.
  *
- * <pre>java … io.holdfast.bench.nodes.PairedNode SIDE first|second PORT_OF_FIRST</pre>
+ * <pre>java … io.holdfast.bench.nodes.PairedNode SIDE first|second PORT_OF_FIRST DIRECTORY</pre>
  */
 public final class PairedNode {
   static final String USAGE = "USAGE";
@@ -50,7 +56,7 @@ public final class PairedNode {
     int port = Integer.parseInt(arguments[2]);
     PairedNode node = new PairedNode();
     switch (side) {
-      case HOLDFAST, VERTX -> node.joinCluster(side, isFirst, port);
+      case HOLDFAST, GUEST, LINKED, VERTX -> node.joinCluster(side, isFirst, port, Path.of(arguments[3]));
       case BRIDGE, BRIDGE_ON_LOOP -> node.useBridge(side, isFirst, port);
       case RMI -> node.useRmi(isFirst, port);
     }
@@ -68,9 +74,12 @@ public final class PairedNode {
         : await((step == Step.LATER_CONSUMER ? later : verticle).round(step, callers, millis), "a round");
   }
 
-  private void joinCluster(Side side, boolean isFirst, int port) throws IOException {
+  private void joinCluster(Side side, boolean isFirst, int port, Path directory) throws IOException {
     HazelcastClusterManager manager = new HazelcastClusterManager(config(isFirst, port));
     Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
+    if (side == Side.LINKED || side == Side.GUEST && isFirst) {
+      await(vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(host(directory, isFirst))));
+    }
     Sharing sharing = side == Side.VERTX ? new WithVertx(vertx)
         : new WithHoldfast(vertx, () -> SharedObjects.connect(vertx));
     if (isFirst) {
@@ -80,6 +89,13 @@ public final class PairedNode {
       await(vertx.deployVerticle(verticle), "the callers");
       later = verticle.later();
     }
+  }
+
+  private static JsonObject host(Path directory, boolean isVoter) throws IOException {
+    String secret = Files.write(directory.resolve("secret"), KEY).toString();
+    return JsonObject.of("data", directory.resolve(isVoter ? "voter" : "caller").toString(), "inMemory", !isVoter,
+        "authkeyFile", secret, "bridge", "off", "python", "off", "http", JsonObject.of("address", "off"),
+        "cluster", JsonObject.of("address", ClusterOfHosts.freeAddress(), "secretFile", secret, "expect", 1));
   }
 
   private void useBridge(Side side, boolean isFirst, int port) {

@@ -4,6 +4,10 @@ package io.holdfast.bench.nodes;
 enum Side {
   /** Holdfast on a clustered Vert.x. */
   HOLDFAST,
+  /** A voter, and a node without a host on the same clustered Vert.x. */
+  GUEST,
+  /** The same, but the second node has an in-memory host with the voter's secret. */
+  LINKED,
   /** A clustered Vert.x alone. */
   VERTX,
   /** An embedded host with its bridge, and the Java client. */
