@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three voters with a secret, and nodes of their Vert.x cluster that have neither a host nor the secret. */
+/** Three voters with a secret and two partitions, and nodes of their Vert.x cluster without a host. */
 @StartsCluster
 class CallerWithoutHostTest {
   private static final String LINKS = "holdfast.links.";
@@ -107,6 +107,7 @@ class CallerWithoutHostTest {
         await(voter.deployVerticle(SharedVerticle.durable(book, Book.class, Book::new)));
       }
       CONFIGS.put(voter, quiet(VerticleHost.config(directory, 3)));
+      CONFIGS.get(voter).getJsonObject("cluster").put("partitions", 2);
     }
     startAll(VOTERS);
     objects = await(connecting, "the caller");

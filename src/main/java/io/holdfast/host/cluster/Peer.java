@@ -104,7 +104,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
 
   /** Whether it says anything that only a node with a log can say. */
   boolean speaksAsVoter() {
-    return canVote() || hasLog() || hasVoted || written != 0 || consents || share.isMember();
+    return canVote() || hasLog() || hasVoted || written != 0 || consents;
   }
 
   /** Whether it votes, or may be given a partition. */

@@ -97,7 +97,7 @@ final class BusLinks {
 
   /** Registers the addresses of this node. Call it again if the cluster may have lost them. */
   Future<Void> listen() {
-    if (isClosed) {
+    if (isClosed || links.values().stream().anyMatch(link -> !link.isSilent())) { // a new consumer loses messages
       return Future.succeededFuture();
     } else if (ticker == null) {
       ticker = core.every(Links.TICK_MS, this::tick);
