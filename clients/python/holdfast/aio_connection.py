@@ -6,7 +6,7 @@ import math
 import time
 import weakref
 from collections import deque
-from typing import Any, Callable, Deque, Dict, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Deque, Dict, Iterable, List, Optional, Tuple
 
 from .actor_names import proxy_type
 from .aio_listeners import AsyncListeners
@@ -17,8 +17,8 @@ from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread
-from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Address, Call, Frames, Session, Settings, cancel, goodbye,
-                       is_tls_failure, prefix_of, too_late, undo_of)
+from .protocol import (GOODBYE_S, HANDSHAKE_S, LONG_BYTES, PING, TAKING, Address, Call, Frames, Session, Settings,
+                       cancel, goodbye, is_tls_failure, prefix_of, too_late, undo_of)
 from .sync import CONNECT_S, LASTS_S, retry_pause
 from .streams import QUIET_S, readable
 from .values import Opener, Reference
@@ -297,9 +297,10 @@ class Connection:
     def _flush(self) -> None:
         out, self.out = self.out, []
         if self.stream is not None:
-            self.stream.transport.write(b"".join(out))
+            data = b"".join(out)
+            self.stream.transport.write(data if len(data) <= LONG_BYTES else memoryview(data))  # which it slices
 
-    def received(self, frames: Iterator[Dict[str, Any]]) -> None:
+    def received(self, frames: Iterable[Dict[str, Any]]) -> None:
         """What came after the handshake."""
         answered, frame = self.session.answered, None
         for frame in frames:

@@ -7,7 +7,7 @@ from .comparisons import Steps, class_to_compare, comparison, holding
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
 from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
-from .proxy import HOST_PREFIX, MOST_MADE, Asked, Life, continue_at, say_why
+from .proxy import ARGUMENTS_AT, HOST_PREFIX, MOST_MADE, Asked, Life, continue_at, say_why
 from .values import Reference, encoded
 
 P = TypeVar("P", bound="Proxy")
@@ -64,7 +64,7 @@ class Proxy:
         return self
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
-        return self._run(op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail, args)
+        return self._run(op, f'","args":{encoded(args)}{self._tail}' if args else '"' + self._tail, args)
 
     def _send(self, op: str, arguments: str) -> Answer[Any]:
         return self._run(op, '","args":' + arguments + self._tail)
@@ -74,7 +74,7 @@ class Proxy:
         """@param is_step: whether it is a step of a comparison, which has the object's turn"""
         if self._making is not None:
             self._found(await self._making())
-        if not is_step and (self._line.turns or args and (holding or rest.startswith('","args":"'))):
+        if not is_step and (self._line.turns or args and (holding or rest[ARGUMENTS_AT] == '"')):
             kind = class_to_compare(self._at, op, args)
             if kind is not None or self._prefix in self._line.turns:
                 async with _turn(self._line.turns, self._prefix):

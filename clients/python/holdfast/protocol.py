@@ -5,12 +5,14 @@ import base64
 import contextlib
 import hashlib
 import hmac
+import io
 import json
 import os
+import re
 import sys
 import time
 from collections import deque
-from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
+from typing import Any, Deque, Dict, Generator, Iterable, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
 from .errors import (BY_CODE, BadArguments, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout,
                      TooLarge, Unavailable, Unknown, add_attributes, error_of)
@@ -21,12 +23,13 @@ from .replacements import ENDING, Replacements
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
-from .values import Opener, from_json
+from .values import Opener, from_json, pickle_in
 from .versions import came_late, explained, explained_failure, has_expired
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
 LONGEST_FRAME = 16 << 20  # until the host says what it takes
+LONG_BYTES = 1 << 20  # a longer frame is converted without a further copy of the whole
 MOST_BEHIND = 1_000  # answers that the host remembers because an earlier call still waits
 MOST_OPEN = 1_000
 HANDSHAKE_S = 10.0
@@ -40,6 +43,8 @@ NO_SESSION = ". In a cluster, a session needs the leader, or that of partition 0
 
 _scan: Any = getattr(json.JSONDecoder(), "scan_once")  # without a look for white space
 _json = json.JSONEncoder(separators=(",", ":")).encode
+_DONE = re.compile(rb'\0\0\0.{"type":"message","address":"(\d+)","headers":{},"body":{"result":null},"send":true}',
+                   re.DOTALL).fullmatch  # the answer of most writes
 PING = b'\x00\x00\x00\x0f{"type":"ping"}'
 
 
@@ -143,9 +148,17 @@ def prefix_of(name: Optional[str]) -> str:
     return SEND + address + REPLY_TO
 
 
-def framed(text: str) -> bytes:
-    data = text.encode()
-    return len(data).to_bytes(4, "big") + data
+def framed(*texts: str) -> bytes:
+    if sum(map(len, texts)) <= LONG_BYTES:
+        data = "".join(texts).encode()
+        return len(data).to_bytes(4, "big") + data
+    out = io.BytesIO()
+    out.seek(4)
+    length = sum(out.write(text[at:at + LONG_BYTES].encode())
+                 for text in texts for at in range(0, len(text), LONG_BYTES))
+    out.seek(0)
+    out.write(min(length, 0xffff_ffff).to_bytes(4, "big"))  # the caller refuses a longer one
+    return out.getvalue()
 
 
 def cancel(call: Call) -> bytes:
@@ -178,39 +191,52 @@ class Frames:
     """Cuts what a connection receives into frames."""
 
     def __init__(self) -> None:
-        self.rest = b""
-        self.parts: List[bytes] = []  # what has come behind it. A long frame is put together once
-        self.missing = 0  # bytes of that frame
+        self.rest = bytearray()  # the beginning of the next frame
+        self.needed = 0  # bytes of that frame, if its length has come
         self.longest = 2 * LONGEST_FRAME
 
-    def feed(self, data: bytes) -> Iterator[Dict[str, Any]]:
+    def feed(self, data: bytes) -> Iterable[Dict[str, Any]]:
         """@raises ValueError: when it is no frame"""
+        done = None if self.rest else _DONE(data)
+        if done is not None and data[3] == len(data) - 4:  # parsing takes a tenth of such a call's time
+            return {"address": done[1].decode(), "body": {"result": None}},
+        return self._cut(data)
+
+    def _cut(self, data: Union[bytes, bytearray]) -> Iterator[Dict[str, Any]]:
         if self.rest:
-            if len(data) < self.missing:
-                self.parts.append(data)
-                self.missing -= len(data)
+            self.rest += data
+            if len(self.rest) < self.needed:
                 return
-            data, self.parts, self.missing = b"".join((self.rest, *self.parts, data)), [], 0
+            data, self.rest, self.needed = self.rest, bytearray(), 0
         at, size = 0, len(data)
-        while size - at >= 4:
-            length = int.from_bytes(data[at:at + 4], "big")
-            if length > self.longest:
-                raise ValueError(WRONG_PORT % "HTTP" if data[at:at + 4] == b"HTTP" else "a frame of %d bytes" % length)
-            end = at + 4 + length
-            if end > size:
-                self.missing = end - size
-                break
-            self.rest = data[end:] if end < size else b""  # before anybody can interrupt this
-            try:
-                frame, read = _scan(data[at + 4:end].decode(), 0)
-            except (StopIteration, ValueError) as error:
-                raise ValueError(WRONG_PORT % "multiprocessing.managers" if data[at + 4:at + 15] == b"#CHALLENGE#"
-                                 else "a frame that is no JSON") from error
-            if read == 0 or not isinstance(frame, dict):
-                raise ValueError("a frame that is no JSON object")
-            yield frame
-            at = end
-        self.rest = data[at:] if at < size else b""
+        try:
+            while size - at >= 4:
+                length = int.from_bytes(data[at:at + 4], "big")
+                if length > self.longest:
+                    raise ValueError(WRONG_PORT % "HTTP" if data[at:at + 4] == b"HTTP"
+                                     else "a frame of %d bytes" % length)
+                begin, end = at + 4, at + 4 + length
+                if end > size:
+                    self.needed = end - at
+                    break
+                at = end
+                try:
+                    if length <= LONG_BYTES:
+                        text = data[begin:end].decode()
+                    else:  # so that it is in memory only twice
+                        text = str(memoryview(data)[begin:end], "utf-8")
+                        data, at, size = data[end:], 0, size - end
+                    frame, read = _scan(text, 0)
+                except (StopIteration, ValueError) as error:
+                    raise ValueError(WRONG_PORT % "multiprocessing.managers" if data[begin:begin + 11] == b"#CHALLENGE#"
+                                     else "a frame that is no JSON") from error
+                del text
+                if read == 0 or not isinstance(frame, dict):
+                    raise ValueError("a frame that is no JSON object")
+                yield frame
+        finally:
+            if at < size:
+                self.rest += data[at:]
 
 
 class Session:
@@ -298,9 +324,10 @@ class Session:
                 self.behind.append(floor)
             floor += 1
         self.floor = floor
-        if not self.behind and call.deadline is None:  # nearly always
-            data = (f'{call.prefix}{number}","body":{{"op":"{call.op}{call.rest},'
-                    f'"call":{number},"floor":{floor}}}}}').encode()
+        if not self.behind and call.deadline is None and len(call.rest) <= LONG_BYTES:  # nearly always
+            digits = repr(number)
+            data = (f'{call.prefix}{digits}","body":{{"op":"{call.op}{call.rest},'
+                    f'"call":{digits},"floor":{digits if floor == number else floor}}}}}').encode()
             if len(data) <= self.most_bytes:
                 return len(data).to_bytes(4, "big") + data
         extra = ""
@@ -311,12 +338,12 @@ class Session:
             extra = ',"open":%s' % _json(older) if older else ""
         if call.deadline is not None:
             extra += ',"timeout":%d' % max(0, (call.deadline - time.monotonic()) * 1000)
-        data = ('%s%d","body":{"op":"%s%s,"call":%d,"floor":%d%s}}'
-                % (call.prefix, number, call.op, call.rest, number, min(floor, number), extra)).encode()
-        if len(data) > self.most_bytes:
+        data = framed('%s%d","body":{"op":"%s' % (call.prefix, number, call.op), call.rest,
+                      ',"call":%d,"floor":%d%s}}' % (number, min(floor, number), extra))
+        if len(data) - 4 > self.most_bytes:
             raise TooLarge("%s did not run: it takes %d bytes, and the host accepts %d at a time. Send less, or raise "
-                           "the host's setting limits.bridge.frameBytes" % (call, len(data), self.most_bytes))
-        return len(data).to_bytes(4, "big") + data
+                           "the host's setting limits.bridge.frameBytes" % (call, len(data) - 4, self.most_bytes))
+        return data
 
     def answered(self, frame: Dict[str, Any]) -> Optional[Call]:
         """The call that this frame answers; None if it is something else.
@@ -421,7 +448,7 @@ class Session:
     def value(self, body: Dict[str, Any]) -> Any:
         """The result in the body of an answer."""
         if "pickle" in body:
-            return self.opener.pickled(body["pickle"])
+            return self.opener.pickled(pickle_in(body))
         result = body.get("result")
         return from_json(result) if type(result) is dict else result  # a large number
 

@@ -25,6 +25,7 @@ adapters: List[Callable[..., Any]] = []  # registered.py adds itself. It is impo
 classes: Dict[str, Type["Proxy"]] = {}  # of proxies, by the type of their object
 HOST = Reference("", "", 0)  # what the operations of the host itself are called at
 HOST_PREFIX = prefix_of(None)
+ARGUMENTS_AT = len('","args":')  # in the rest of a call. A quote there begins a pickle
 forks = 0  # of this process
 
 
@@ -124,13 +125,14 @@ class Proxy:
         set_(self, "_asked", None)
 
     def _call(self, op: str, *args: Any) -> Any:
-        arguments = encoded(args) if args else ""
-        if args and (holding or arguments[0] == '"') and (kind := class_to_compare(self._at, op, args)) is not None:
+        rest = f'","args":{encoded(args)}{self._tail}' if args else '"' + self._tail
+        kind = class_to_compare(self._at, op, args) if args and (holding or rest[ARGUMENTS_AT] == '"') else None
+        if kind is not None:
             if self._line.waits:
                 return self._in_steps(comparison(kind, self._at.type, op, args, self._line.opener))
             leave_to_host(self._at, op, args, "pipeline")
         try:
-            return self._send(op, arguments)
+            return self._request(op, rest)
         except TooLarge as refusal:
             return self._in_pages(Pages(self._at.type, op, args, refusal))
 
@@ -156,14 +158,16 @@ class Proxy:
                 pages.failed(error)
         return pages.whole()
 
-    def _send(self, op: str, arguments: str, tries: int = MOST_MADE) -> Any:
-        rest = '","args":' + arguments + self._tail if arguments else '"' + self._tail
+    def _send(self, op: str, arguments: str) -> Any:
+        return self._request(op, f'","args":{arguments}{self._tail}' if arguments else '"' + self._tail)
+
+    def _request(self, op: str, rest: str, tries: int = MOST_MADE) -> Any:
         try:
             result = self._line.call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         except (NoSuchObject, ObjectGone) as error:
             if not tries or not self._made_again(op, error):
                 raise
-            return self._send(op, arguments, tries - 1)
+            return self._request(op, rest, tries - 1)
         asked = self._asked
         if asked is not None:
             asked.begun = self._line.session.begun

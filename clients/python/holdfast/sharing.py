@@ -1,5 +1,4 @@
 """Shares an instance of this process: a thread attaches as a worker whose only class returns that instance."""
-import binascii
 import contextlib
 import contextvars
 import functools
@@ -65,8 +64,7 @@ class _Tasks(Opener):
     def __init__(self, of_manager: Opener) -> None:
         vars(self).update(vars(of_manager))
 
-    def pickled(self, text: str) -> Any:
-        data = binascii.a2b_base64(text)
+    def pickled(self, data: bytes) -> Any:
         try:
             return self.loads(data)
         except Exception as error:  # whatever a class does

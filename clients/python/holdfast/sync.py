@@ -305,7 +305,7 @@ class Connection:
             raise
 
     def _result(self, call: Call) -> Any:
-        if not call.done:
+        if not call.done and not self._read_for(call, None):
             self._wait(call, None)
         session = self.session
         if call.error is not None:
@@ -394,8 +394,14 @@ class Connection:
                 return False
             pause, self.pause = self.pause, None
             while not call.done:
-                self._step(call.deadline)
-                self._look(call)
+                if self.stream is None or self.told or self.probing:
+                    self._step(call.deadline)
+                else:  # as _step would
+                    self._read(self.stream)
+                    if self.told:
+                        self._tell()
+                if not call.done:
+                    self._look(call)
                 if until is not None and time.monotonic() > until:
                     break
             if pause is not None:

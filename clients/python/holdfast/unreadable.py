@@ -2,7 +2,6 @@
 
 An answer is one pickle, so one such item would stop all others. Then the pickle is read again with a stand-in for each
 class, which runs nothing, and each item is opened by itself."""
-import binascii
 import copyreg
 import io
 import pickle
@@ -11,7 +10,7 @@ from collections import deque
 from typing import Any, Deque, Dict, List, Optional, Tuple
 
 from .outages import tell
-from .values import PROTOCOL, Opener
+from .values import PROTOCOL, Opener, pickle_in
 
 MOST_REMEMBERED = 10_000
 _ONE = frozenset(("get", "get_nowait", "peek"))
@@ -131,7 +130,7 @@ class Unopened:
     def _parts(self, call: Any) -> Optional[List[Dict[str, Any]]]:
         """A dict for each item of the answer; None if it is not the answer of a queue."""
         try:
-            answer = with_stand_ins(binascii.a2b_base64(call.body["pickle"]))
+            answer = with_stand_ins(pickle_in(call.body))
         except Exception:
             return None
         parts = answer if type(answer) is list else [answer]

@@ -124,13 +124,20 @@ class _Pickler(pickle.Pickler):
         return RebuildProxy, (proxy, Token(at.type, at.incarnation, at.name), "pickle", {})
 
 
+def pickle_in(body: Dict[str, Any]) -> bytes:
+    """That of an answer. It replaces its text, which would otherwise stay in memory beside the value."""
+    if isinstance(body["pickle"], str):
+        body["pickle"] = binascii.a2b_base64(body["pickle"])
+    return body["pickle"]  # type: ignore[no-any-return]
+
+
 def encoded(arguments: Tuple[Any, ...]) -> str:
     """The arguments of a call by position, as they stand in its frame: JSON if they are simple, else a pickle."""
     parts = []
     for each in arguments:
         kind = type(each)
         if kind is int and -_MOST_EXACT <= each <= _MOST_EXACT:
-            parts.append("%d" % each)
+            parts.append(repr(each))
         elif kind is str and each.isascii():
             parts.append(_text(each))
         elif each is None:
@@ -139,7 +146,7 @@ def encoded(arguments: Tuple[Any, ...]) -> str:
             parts.append("true" if each else "false")
         else:
             return _pickled(arguments)
-    return "[%s]" % ",".join(parts)
+    return f"[{','.join(parts)}]"
 
 
 def pickled(arguments: Any) -> bytes:
@@ -203,8 +210,7 @@ class Opener:
         self._reader: Type[pickle.Unpickler] = Reader
         self._part_reader: Type[pickle.Unpickler] = PartReader
 
-    def pickled(self, text: str) -> Any:
-        data = binascii.a2b_base64(text)
+    def pickled(self, data: bytes) -> Any:
         try:
             return self.loads(data)
         except Exception as error:

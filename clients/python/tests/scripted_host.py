@@ -1,4 +1,5 @@
 """A host whose answers a test decides, one call at a time."""
+import base64
 import json
 import queue
 import time
@@ -73,7 +74,7 @@ class Told:
         self.connection, self.frame, self.body = connection, frame, frame["body"]
         self.args = self.body.get("args", [])
         if isinstance(self.args, str):
-            self.args = Opener(lambda reference: reference, instances=True).pickled(self.args)
+            self.args = Opener(lambda reference: reference, instances=True).pickled(base64.b64decode(self.args))
         self.op = self.body.get("op", frame["address"].rpartition(".")[2])
 
     def answer(self, result=None, **more):

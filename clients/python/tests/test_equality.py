@@ -185,13 +185,13 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
 
     def racing(self, proxy: Any, op: str, rival: Callable[[], Any]) -> Any:
         """Lets another client act once, just before the proxy sends this operation."""
-        send, rivals = proxy._send, [rival]
+        send, rivals = proxy._request, [rival]
 
-        def late(name: str, arguments: str) -> Any:
+        def late(name: str, rest: str) -> Any:
             if name == op and rivals:
                 rivals.pop()()
-            return send(name, arguments)
-        return mock.patch.object(proxy, "_send", late)
+            return send(name, rest)
+        return mock.patch.object(proxy, "_request", late)
 
     def test_two_removals_at_once_remove_two_items(self) -> None:
         items = self.m.list([Job(1, 1), Job(2), Job(1, 2), Job(1, 3)])

@@ -5,11 +5,14 @@ import pickle
 import pickletools
 import subprocess
 import sys
+import tracemalloc
 import unittest
+from types import SimpleNamespace
 
 import holdfast
 from holdfast import errors, protocol, values, versions
 from holdfast.protocol import Call, Session, Settings, addresses_of, framed, prefix_of
+from holdfast.proxy import Proxy
 from holdfast.times import in_ms, patience_of, wait_of
 
 from . import cases
@@ -39,6 +42,28 @@ class ProtocolTest(unittest.TestCase):
             for at in range(0, len(data), size):
                 got += frames.feed(data[at:at + size])
             self.assertEqual([{"n": number} for number in range(20)], got)
+
+    def test_long_frames_and_empty_answers_are_read_as_others_are(self):
+        long, done = "\u20ac" * protocol.LONG_BYTES, framed(
+            '{"type":"message","address":"7","headers":{},"body":{"result":null},"send":true}')
+        data = done + framed('{"address":"8","body":"', long, '"}') + done
+        for pieces in [data], [done, data[len(done):-len(done)], done], [data[:9], data[9:-9], data[-9:]]:
+            frames = protocol.Frames()
+            self.assertEqual([("7", {"result": None}), ("8", long), ("7", {"result": None})],
+                             [(each["address"], each["body"]) for piece in pieces for each in frames.feed(piece)])
+
+    def test_a_long_value_is_in_memory_only_twice_at_a_time(self):
+        value, at, frames = bytes(6 << 20), session(), protocol.Frames()
+        line = SimpleNamespace(call=lambda prefix, op, rest, *_: len(at.add(Call(prefix, op, rest, None))))
+        answer = framed('{"address":"1","body":{"pickle":', values.encoded((value,)), "}}")
+        tracemalloc.start()
+        self.addCleanup(tracemalloc.stop)
+        size = Proxy(line, values.Reference("value", "v", 1))._call("set", value)
+        at.pending[1].rest = ""
+        call, = [at.answered(frame) for begin in range(0, len(answer), 65_536)
+                 for frame in frames.feed(answer[begin:begin + 65_536])]
+        self.assertEqual((value,), at.result(call))
+        self.assertLess(tracemalloc.get_traced_memory()[1], 2.6 * size)
 
     def test_what_is_no_frame_is_refused(self):
         for data in (b"\xff\xff\xff\xff", framed("[]"), framed("{"), framed(""), b"\x00\x00\x00\x01\xff"):

@@ -1,5 +1,4 @@
 """The two ways from a worker of actors to the host's pool. Each link is a session, and makes one call at a time."""
-import binascii
 import functools
 import io
 import pickle
@@ -129,8 +128,7 @@ class _Opener(Opener):
 
     classes: Tuple[Any, ...] = ()
 
-    def pickled(self, text: str) -> Any:
-        data = binascii.a2b_base64(text)
+    def pickled(self, data: bytes) -> Any:
         try:
             return self.loads(data)
         except Exception:  # whatever a class does

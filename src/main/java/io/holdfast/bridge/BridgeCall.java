@@ -54,12 +54,16 @@ final class BridgeCall extends Call {
       return null;
     }
     int limit = connection.frameBytes();
-    long room = (limit - ENVELOPE - MOST_PER_WEIGHT * (long) replyAddress.length()) / MOST_PER_WEIGHT;
+    long bytes = limit - ENVELOPE - MOST_PER_WEIGHT * (long) replyAddress.length();
+    long room = bytes / MOST_PER_WEIGHT;
     if (Weight.of(answer, Math.max(0, room)) < room) {
       return null;
     }
     try {
-      ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, connection.pickles(), true);
+      PickledValues pickles = connection.pickles();
+      if (pickles == null || PickledValues.isPlain(answer) || pickles.textLength(answer, limit) > bytes) {
+        ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, pickles, true);
+      }
       return null;
     } catch (FrameOutput.FrameTooLong | MalformedValue e) {
       return new TooLarge(this + " had no effect: its answer is " + e.getMessage() + ", the limit for a frame of this "

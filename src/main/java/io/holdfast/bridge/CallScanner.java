@@ -11,6 +11,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.Json;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -141,7 +142,8 @@ final class CallScanner {
       }
       case ARGS -> {
         if (next() == '"') {
-          frame.pickledArguments = plainText();
+          int from = passPlainText();
+          frame.pickledArguments = from < 0 ? null : ByteBuffer.wrap(bytes, from, at - 1 - from);
           return frame.pickledArguments != null;
         }
         call.arguments = arguments();
@@ -312,21 +314,27 @@ final class CallScanner {
   /** Passes a text in quotes. Null unless it is printable ASCII without escapes. */
   @SuppressWarnings("deprecation") // right for ASCII; the constructor with a charset is too long to be inlined
   private String plainText() {
+    int from = passPlainText();
+    return from < 0 ? null : new String(bytes, 0, from, at - 1 - from);
+  }
+
+  /** The same, but returns where the text begins, or -1. */
+  private int passPlainText() {
     if (!skip('"')) {
-      return null;
+      return -1;
     }
     int from = at;
     for (int i = from; i < end; i++) {
       byte b = bytes[i];
       if (b == '"') {
         at = i + 1;
-        return new String(bytes, 0, from, i - from);
+        return from;
       }
       if (b < ' ' || b == '\\') { // below it are all bytes that are not ASCII, too
-        return null;
+        return -1;
       }
     }
-    return null;
+    return -1;
   }
 
   private boolean word(byte[] word) {

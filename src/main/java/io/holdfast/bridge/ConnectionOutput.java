@@ -12,6 +12,8 @@ import io.holdfast.wire.WireError;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * The output of one connection. Frames are sent together, at the end of a turn of the event loop or when there are
@@ -31,6 +33,8 @@ final class ConnectionOutput {
   private static final byte[] BODY_END = Json.ascii(",\"send\":true}");
   /** Output goes to the socket in pieces of about this size, so that progress shows. */
   private static final int PIECE = 1 << 17;
+  /** Netty copies all that it is given into memory outside the heap, and keeps that memory. */
+  private static final int MOST_AT_SOCKET = 4 << 20;
 
   private static final String FACTS = "facts";
 
@@ -38,8 +42,10 @@ final class ConnectionOutput {
   private final BridgeConnection connection;
   private final ConnectionLimiter limiter;
   private final OwedMemory memory;
+  private final Queue<Buffer> waiting = new ArrayDeque<>(1); // pieces that the socket does not have yet
   private FrameOutput out;
-  private long unsent;
+  private long unsent; // with those pieces
+  private int atSocket;
   private boolean dirty;
   private boolean flushing;
   private boolean progressed;
@@ -121,7 +127,8 @@ final class ConnectionOutput {
     if (pickles == null || PickledValues.isPlain(result)) {
       out.raw(WITH_RESULT).value(result);
     } else {
-      out.raw(WITH_PICKLE).raw(pickles.base64(result, out.limit())).raw(PICKLE_END);
+      pickles.write(result, out.raw(WITH_PICKLE));
+      out.raw(PICKLE_END);
     }
     (toConfirm ? out.raw(TO_CONFIRM) : out).raw(RESULT_END).end();
   }
@@ -192,22 +199,33 @@ final class ConnectionOutput {
     }
     Buffer bytes = out.take();
     limiter.sent(bytes.length());
-    flushing = true; // a write may be done before it returns
+    unsent += bytes.length();
+    memory.add(bytes.length());
     for (int from = 0; from < bytes.length(); from += PIECE) {
       int to = Math.min(bytes.length(), from + PIECE);
-      write(from == 0 && to == bytes.length() ? bytes : bytes.slice(from, to), to - from);
+      waiting.add(from == 0 && to == bytes.length() ? bytes : bytes.slice(from, to));
+    }
+    writeWaiting();
+  }
+
+  private void writeWaiting() {
+    flushing = true; // a write may be done before it returns
+    while (atSocket < MOST_AT_SOCKET && !waiting.isEmpty()) {
+      write(waiting.remove());
     }
     flushing = false;
   }
 
-  private void write(Buffer piece, int size) {
-    unsent += size;
-    memory.add(size);
+  private void write(Buffer piece) {
+    int size = piece.length();
+    atSocket += size;
     socket.write(piece, () -> {
+      atSocket -= size;
       unsent -= size;
       memory.remove(size);
       progressed = true;
       if (!flushing) {
+        writeWaiting();
         connection.goOn();
       }
     });

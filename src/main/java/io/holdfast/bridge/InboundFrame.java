@@ -12,6 +12,8 @@ import io.holdfast.value.ValueJson;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameJson;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,8 +39,8 @@ final class InboundFrame {
   String failureMessage;
   /** The body of a call. */
   final CallFields call = new CallFields();
-  /** The arguments of a call if they are text, a pickle in base64; otherwise null. */
-  String pickledArguments;
+  /** The arguments of a call if they are text, a pickle in base64; otherwise null. May be a part of the frame. */
+  ByteBuffer pickledArguments;
   private boolean bodySeen;
   private boolean bodySkipped;
   private HoldfastException bodyRefused;
@@ -202,7 +204,7 @@ final class InboundFrame {
     try {
       for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
         if (in.nextToken() == JsonToken.VALUE_STRING && name.equals("args")) {
-          pickledArguments = in.getText();
+          pickledArguments = ByteBuffer.wrap(in.getText().getBytes(StandardCharsets.ISO_8859_1));
         } else {
           call.read(name, in);
         }

@@ -21,6 +21,8 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.FrameOutput;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -32,6 +34,8 @@ import java.util.List;
  */
 final class PickledValues {
   private static final int SECRET_BYTES = 32;
+  /** Bytes that are converted at a time. Base64 has no padding after a multiple of 3 bytes or 4 characters. */
+  private static final int STEP = 12 << 10;
 
   /**
    * The proxies of Holdfast's own Python client. In place of a server's address they have the object's incarnation.
@@ -71,13 +75,14 @@ final class PickledValues {
    * Reads the arguments of a call: a tuple by position, or a dict by name. In a dict, those with a position come first;
    * their keys are 0, 1 and so on.
    *
-   * @param base64 the pickle
+   * @param base64 the pickle. Its bytes are overwritten
    * @throws BadArguments when it is something else, or exceeds a limit
    */
-  Arguments arguments(String base64) {
+  Arguments arguments(ByteBuffer base64) {
     try {
-      byte[] pickle = Base64.getDecoder().decode(base64);
-      Pickled arguments = Pickled.read(pickle, 0, pickle.length, PROXIES, PickleLimits.DEFAULT, seal);
+      ByteBuffer pickle = decodedInPlace(base64);
+      Pickled arguments = Pickled.read(pickle.array(), pickle.arrayOffset(), pickle.limit(), PROXIES,
+          PickleLimits.DEFAULT, seal);
       List<Pickled> parts = arguments.items();
       if (parts != null) {
         return Arguments.positional(parts.stream().map(Pickled::value).toArray(Value[]::new));
@@ -90,6 +95,15 @@ final class PickledValues {
       throw new BadArguments("the pickle in \"args\" cannot be read: " + refused.getMessage());
     }
     throw new BadArguments("the pickle in \"args\" must be a tuple or a dict");
+  }
+
+  private static ByteBuffer decodedInPlace(ByteBuffer base64) {
+    ByteBuffer text = base64.slice();
+    ByteBuffer decoded = base64.slice();
+    for (int at = 0; at < text.limit(); at += STEP) {
+      decoded.put(Base64.getDecoder().decode(text.slice(at, Math.min(STEP, text.limit() - at))));
+    }
+    return decoded.flip();
   }
 
   private static Arguments named(List<Pickled> keysAndValues) {
@@ -113,11 +127,41 @@ final class PickledValues {
         || value instanceof BoolValue || value instanceof FloatValue number && Double.isFinite(number.value());
   }
 
-  /** @throws MalformedValue when the value cannot be pickled, or its pickle has more than so many bytes */
-  byte[] base64(Value value, int mostBytes) {
+  /**
+   * Writes a pickle in base64, without a copy of the whole.
+   *
+   * @throws MalformedValue when the value cannot be pickled, or its pickle is longer than a frame
+   */
+  void write(Value value, FrameOutput out) {
+    PickleWriter pickle = written(value, out.limit());
+    ByteBuffer step = ByteBuffer.allocate(Math.min(STEP, pickle.length()));
+    int missing = pickle.length();
+    for (ByteBuffer piece : pickle.pieces()) {
+      while (piece.hasRemaining()) {
+        int count = Math.min(piece.remaining(), step.remaining());
+        step.put(piece.slice(piece.position(), count));
+        piece.position(piece.position() + count);
+        missing -= count;
+        if (!step.hasRemaining() || missing == 0) {
+          ByteBuffer text = Base64.getEncoder().encode(step.flip());
+          out.write(text.array(), 0, text.limit());
+          step.clear();
+        }
+      }
+    }
+  }
+
+  /** How many bytes {@link #write} would write. Throws what that does. */
+  long textLength(Value value, int mostBytes) {
+    return (written(value, mostBytes).length() + 2L) / 3 * 4;
+  }
+
+  private PickleWriter written(Value value, int mostBytes) {
     try {
-      return Base64.getEncoder().encode(PickleWriter.pickle(value, PROXIES,
-          PickleLimits.DEFAULT.writingAtMost(mostBytes), seal));
+      PickleWriter writer = new PickleWriter(PROXIES, PickleLimits.DEFAULT.writingAtMost(mostBytes), seal);
+      writer.value(value);
+      writer.end();
+      return writer;
     } catch (HoldfastException | MalformedPickle | StackOverflowError refused) {
       throw new MalformedValue("no pickle: " + refused.getMessage());
     }

@@ -2,6 +2,7 @@ package io.holdfast.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Seeds;
 import io.holdfast.pickle.PickleLimits;
 import io.holdfast.pickle.PickleWriter;
 import io.holdfast.pickle.Pickled;
@@ -12,11 +13,14 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.FrameOutput;
 import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Clients written in Python may send arguments, and get results, as pickles. */
@@ -100,16 +104,35 @@ class PickledCallsTest extends BridgeHost {
   }
 
   private static Value asATrustedClientGetsIt(PickledValues sender) {
-    Value sent = sender.arguments(CALLS_A_FUNCTION).value(0);
-    return opened(new String(TRUSTED.base64(sent, Integer.MAX_VALUE), StandardCharsets.US_ASCII));
+    return opened(written(firstArgument(sender, CALLS_A_FUNCTION)));
+  }
+
+  private static Value firstArgument(PickledValues reader, String base64) {
+    return reader.arguments(ByteBuffer.wrap(base64.getBytes(StandardCharsets.US_ASCII))).value(0);
+  }
+
+  private static String written(Value value) {
+    FrameOutput out = new FrameOutput(1 << 20);
+    TRUSTED.write(value, out);
+    return new String(out.toBytes(), StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void longPicklesAreConvertedInSteps() {
+    Random random = new Random(Seeds.of(1));
+    for (int length : new int[] {12_278, 12_279, 12_280, 40_000, 40_001, 40_002}) {
+      byte[] bytes = new byte[length];
+      random.nextBytes(bytes);
+      Value sent = Value.tuple(Value.list(Value.of(bytes), Value.of(bytes.clone())));
+      assertThat(written(sent)).isEqualTo(pickle(sent)).hasSize((int) TRUSTED.textLength(sent, 1 << 20));
+      assertThat(Value.tuple(firstArgument(TRUSTED, pickle(sent)))).isEqualTo(sent);
+    }
   }
 
   @Test
   void aReferenceIsAProxy() {
-    PickledValues pickles = TRUSTED;
     Value reference = new RefValue("jobs", "queue", 7);
-    String sent = new String(pickles.base64(Value.tuple(reference), 1_000), StandardCharsets.US_ASCII);
-    assertThat(pickles.arguments(sent).value(0)).isEqualTo(reference);
+    assertThat(firstArgument(TRUSTED, written(Value.tuple(reference)))).isEqualTo(reference);
   }
 
   @Test
