@@ -44,6 +44,7 @@ set "_hf_group=short"
 for %%c in (serve demo journal preflight) do if "%~1"=="%%c" set "_hf_group=%%c"
 call :add_group all
 call :add_group %_hf_group%
+if "%~1"=="serve" if defined HOLDFAST_PRIVATE call :add_group private
 if %_hf_version% GEQ 24 call :add_group java24
 if exist "%_hf_root%conf\logback.xml" call :add "-Dlogback.configurationFile=%_hf_root%conf\logback.xml" -Dlogback.conf
 

@@ -42,7 +42,12 @@ def trimmed(key: bytes) -> bytes:
 
 
 def key_of_program() -> bytes:
-    """The key of private hosts. All processes that this program starts with multiprocessing can make it, too."""
+    """What the keys of private hosts come from. Processes that multiprocessing starts can make it, too."""
     from multiprocessing import process
     secret = bytes(process.current_process().authkey)
     return hmac.new(secret, b"holdfast private host", hashlib.sha256).hexdigest().encode()
+
+
+def key_of_private_host(salt: str) -> bytes:
+    """The key of one private host, which opens no other. A pickled proxy has only the salt, which is no secret."""
+    return hmac.new(key_of_program(), salt.encode(), hashlib.sha256).hexdigest().encode()

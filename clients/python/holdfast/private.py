@@ -1,25 +1,24 @@
 """A host that belongs to one program, as the server of multiprocessing.Manager() does.
 
 It needs no thread in the program, which may fork. Ctrl-C reaches neither it nor its workers: the program decides."""
-import contextlib
 import importlib.util
 import json
 import multiprocessing
 import os
 import pathlib
+import re
 import shlex
 import shutil
-import subprocess
 import sys
 import tempfile
-import time
 from typing import Any, Dict, List, Optional, Tuple
 
-from . import private_workers
+from . import private_jvm, private_workers
 from ._operations import PoolOperations
 from .errors import Unavailable
-from .keys import key_of_program as key_of_program
+from .keys import key_of_private_host, key_of_program as key_of_program
 from .locks import WORKERS
+from .private_jvm import END_S, Jvm, pauses
 from .private_users import Users
 from .processes import forget, stop_at_exit
 from .values import Reference
@@ -27,7 +26,7 @@ from .values import Reference
 START_S = 60.0
 BUILD_S = 900.0  # in a checkout, the launcher first builds the jar, and says so with one of these texts
 BUILDING = (b"holdfast: building ", b"holdfast: waiting for another build ")
-END_S = 5.0
+ANSWER = re.compile(rb"^(?:READY (.*)|ENDED)\n", re.MULTILINE)  # some options make Java print lines of its own
 FRAME_BYTES = 1 << 30  # the most that a host allows: only its memory limits the values of its own program
 
 
@@ -56,6 +55,7 @@ class PrivateHost:
         """@param context: of multiprocessing, for its workers; @param end_s: how long each of them may take to end"""
         self.context, self.end_s = context or multiprocessing, end_s
         self.pid = os.getpid()
+        self.salt = os.urandom(8).hex()
         self.key = key_of_program()
         self.directory = tempfile.mkdtemp(prefix="holdfast-")
         self.workers: List[Any] = []  # processes: supervisors of those that run functions, and those with objects
@@ -63,35 +63,48 @@ class PrivateHost:
         self.registry: Dict[str, Any] = {}  # what the process with the objects has got
         self.initializer: Any = None  # of that process
         self.is_stopped = False
-        settings, said, log = (pathlib.Path(self.directory, name) for name in ("settings.json", "said", "log"))
-        settings.write_text(json.dumps({"limits": {"bridge": {"frameBytes": FRAME_BYTES}}}))
-        with open(said, "wb") as output, open(log, "wb") as errors:  # a pipe would need a thread that reads it
-            self.process = subprocess.Popen(
-                command() + ["serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http", "off",
-                             "--in-memory", "--data", self.directory, "--config", str(settings), "--end-with-input"],
-                stdin=subprocess.PIPE, stdout=output, stderr=errors, start_new_session=True,
-                creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
-                env=dict(os.environ, HOLDFAST_AUTHKEY=self.key.decode()))
-        stop_at_exit(self.stop)  # of a program that does not call shutdown()
         try:
-            ready = self._ready(said, log)
+            with private_jvm.starting:
+                ready = self._start(command(), pathlib.Path(self.directory))
         except BaseException:
-            self.stop()
+            shutil.rmtree(self.directory, ignore_errors=True)
             raise
         self.bridge, self.python = ready["bridge"], ready["python"]
+        stop_at_exit(self.stop)  # of a program that does not call shutdown()
+
+    def _start(self, command: List[str], directory: pathlib.Path) -> Dict[str, str]:
+        settings, said, log = (directory / name for name in ("settings.json", "said", "log"))
+        settings.write_text(json.dumps({"limits": {"bridge": {"frameBytes": FRAME_BYTES}}}))
+        said.write_bytes(b"")
+        log.write_bytes(b"")
+        running = private_jvm.running_jvm(command)
+        self._jvm = running or Jvm(command, directory, self.key)
+        self.process = self._jvm.process
+        try:
+            if running:
+                running.start_host(directory, self.key)
+            ready = self._ready(said, log)
+        except BaseException as failure:
+            if isinstance(failure, OSError):
+                self._jvm.is_sound = False
+            self._jvm.stop_host(directory)
+            if running and isinstance(failure, OSError):  # it has just ended, hangs, or is full
+                return self._start(command, directory)
+            raise
+        self._jvm.is_shared = "shared" in ready
+        return ready
 
     def _ready(self, said: pathlib.Path, log: pathlib.Path) -> Dict[str, str]:
-        began = time.monotonic()
-        while b"\n" not in said.read_bytes() and self.process.poll() is None:
-            waited = time.monotonic() - began
+        for waited in pauses():
+            if ANSWER.search(said.read_bytes()) or self.process.poll() is not None:
+                break
             if waited >= START_S and (waited >= BUILD_S or not any(text in log.read_bytes() for text in BUILDING)):
                 break
-            time.sleep(0.005)
-        line = said.read_bytes().partition(b"\n")[0]
-        if not line.startswith(b"READY "):
+        line = ANSWER.search(said.read_bytes())
+        if line is None or line[1] is None:
             raise OSError("the private host did not start: %s"
                           % b"\n".join(log.read_bytes().splitlines()[-10:]).decode(errors="replace").strip())
-        answer: Dict[str, str] = json.loads(line[len(b"READY "):])
+        answer: Dict[str, str] = json.loads(line[1])
         return answer
 
     def end_with(self, line: Any, actors: Any) -> None:
@@ -168,12 +181,6 @@ class PrivateHost:
             if worker.name == private_workers.OBJECTS:  # a finalizer may hang
                 worker.kill()
                 worker.join(END_S)
-        assert self.process.stdin is not None
-        self.process.stdin.close()
-        if os.name == "nt":  # the process is only Java's launcher, and files that Java has open cannot be removed
-            with contextlib.suppress(subprocess.TimeoutExpired):
-                self.process.wait(END_S)
-        self.process.kill()  # it has nothing to keep
-        self.process.wait()
+        self._jvm.stop_host(pathlib.Path(self.directory))
         shutil.rmtree(self.directory, ignore_errors=True)
         forget(self.stop)

@@ -14,6 +14,7 @@ from typing import Any
 
 import holdfast
 from holdfast import aio
+from holdfast.private_jvm import pauses
 from holdfast.workers import threads
 
 from . import drop_in
@@ -136,6 +137,14 @@ def count_later(counter: Any, pipe: Any) -> None:
     pipe.send(counter.add(pipe.recv()))
 
 
+def await_end(host: Any) -> None:
+    """Its directory goes last. Its JVM may stay for other hosts."""
+    for waited in pauses():
+        if not os.path.exists(host.directory):
+            return
+        assert waited < LATEST_S, "the host is still there"
+
+
 @starts_hosts
 class EndsTest(unittest.TestCase):
     def test_a_worker_frees_its_objects_when_it_loses_the_host(self) -> None:
@@ -164,7 +173,7 @@ class EndsTest(unittest.TestCase):
         del m
         self.assertEqual(repr(Clerk()), str(clerk))
         del clerk
-        self.assertIsNotNone(host.process.poll())
+        self.assertFalse(os.path.exists(host.directory))
         self.assertEqual([False], [each.is_alive() for each in host.workers])
 
     def test_so_does_that_of_an_event_loop_when_its_last_call_has_ended(self) -> None:
@@ -175,7 +184,7 @@ class EndsTest(unittest.TestCase):
             asyncio.ensure_future(event.wait(2 * m._line.tick)).add_done_callback(waited.put_nowait)
             del m, event
             self.assertFalse((await waited.get()).result())
-            await asyncio.to_thread(host.process.wait, LATEST_S)
+            await asyncio.to_thread(await_end, host)
         asyncio.run(forget())
 
     def test_a_child_with_a_proxy_keeps_it_running(self) -> None:
@@ -188,7 +197,7 @@ class EndsTest(unittest.TestCase):
             here.send(3)
             self.assertEqual(3, here.recv())
             child.join()
-            host.process.wait(LATEST_S)
+            await_end(host)
 
 
 class TwoManagersTest(unittest.TestCase):

@@ -37,6 +37,8 @@ def _version(java: str) -> int:
 def _options(java: str, version: int, command: str) -> Iterator[str]:
     """conf/jvm.options explains its format."""
     groups = {"all", command if command in ("serve", "demo", "journal", "preflight") else "short"}
+    if command == "serve" and os.environ.get("HOLDFAST_PRIVATE"):
+        groups.add("private")
     if version >= 24:
         groups.add("java24")
     given = " ".join(os.environ.get(name, "") for name in USERS_OPTIONS)

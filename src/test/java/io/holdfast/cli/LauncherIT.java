@@ -235,10 +235,12 @@ class LauncherIT {
   void theOptionsComeFromTheirFile() throws Exception {
     javaWithArchives();
     Files.writeString(root.resolve("conf/jvm.options"),
-        "# all -Dno\n\nall -Da=*\r\njava24 -Db\nshort -Dc\nserve -Dd other mine\nserve -De other");
+        "# all -Dno\n\nall -Da=*\r\njava24 -Db\nshort -Dc\nserve -Dd other mine\nserve -De other\nprivate -Df");
     assertThat(run("ls").out()).startsWith("-Da=*", "-Dc", "-jar");
     assertThat(start(root.resolve("holdfast"), Map.of("JAVA_TOOL_OPTIONS", "-Dmine"), "serve").ended().out())
         .startsWith("-Da=*", "-De", "-jar");
+    assertThat(start(root.resolve("holdfast"), Map.of("HOLDFAST_PRIVATE", "directory"), "serve").ended().out())
+        .startsWith("-Da=*", "-Dd", "-De", "-Df", "-jar");
   }
 
   @Test

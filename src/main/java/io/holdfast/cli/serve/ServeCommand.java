@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -162,7 +163,8 @@ public final class ServeCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    if (endWithInput) {
+    boolean isPrivate = isPrivate(terminal);
+    if (endWithInput && !isPrivate) {
       Thread reader = new Thread(() -> endWith(terminal.in()), "end-with-input");
       reader.setDaemon(true);
       reader.start();
@@ -171,6 +173,11 @@ public final class ServeCommand implements CliCommand {
       RecordForm.configured();
     } catch (IllegalArgumentException invalid) {
       throw new UsageException(invalid.getMessage());
+    }
+    if (isPrivate) {
+      new PrivateHosts(terminal, this::privateSettings, PrivateHosts.Lifetimes.USUAL, ServeCommand::halt)
+          .serve(Path.of(data));
+      return Future.succeededFuture(ExitCode.OK);
     }
     Settings settings = settings(terminal);
     List<NamePattern> removed = new ArrayList<>();
@@ -214,10 +221,29 @@ public final class ServeCommand implements CliCommand {
     } catch (IOException broken) {
       // that is an end, too
     }
+    halt();
+  }
+
+  private static void halt() {
     Runtime.getRuntime().halt(ExitCode.OK);
   }
 
+  /** False also if a script between the program and this command has given the host other files, or a cluster. */
+  private boolean isPrivate(Terminal terminal) {
+    return endWithInput && data != null && data.equals(terminal.environment().get(PrivateHosts.VARIABLE))
+        && Path.of(data, PrivateHost.SETTINGS).toString().equals(config) && Boolean.TRUE.equals(inMemory)
+        && cluster == null && !check;
+  }
+
+  private Settings privateSettings(Terminal terminal, Path directory) {
+    return settings(terminal, directory.resolve(PrivateHost.SETTINGS).toString(), directory.toString());
+  }
+
   private Settings settings(Terminal terminal) {
+    return settings(terminal, config, data);
+  }
+
+  private Settings settings(Terminal terminal, String config, String data) {
     Settings settings = config == null ? Settings.defaults() : Settings.ofFile(terminal.resolve(config), config);
     settings.override(Setting.BRIDGE, bridge, "--bridge");
     settings.override(Setting.PYTHON, python, "--python");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The process of {@code holdfast serve}: makes Vert.x, deploys a {@link HostVerticle}, and takes signals. */
@@ -101,18 +102,24 @@ final class ServeProcess implements HostProgram {
 
   private static Future<Vertx> openVertx(Settings settings, HostSetup setup) {
     Optional<ClusterSettings> cluster = setup.cluster();
+    return cluster.isEmpty() ? Future.succeededFuture(loneVertx(vertxOptions(settings), setup.journal()::isWriting))
+        : Cluster.start(cluster.get().options(), vertxOptions(settings))
+            .recover(failure -> Future.failedFuture(cluster.get().cannotJoin(failure)));
+  }
+
+  /** Its loops spin. Those of a cluster wait for its network, which takes longer than they would spin. */
+  static Vertx loneVertx(VertxOptions options, BooleanSupplier isWriting) {
+    return Vertx.builder().with(options).withTransport(new SpinningTransport(SPIN_NANOS, isWriting)).build();
+  }
+
+  static VertxOptions vertxOptions(Settings settings) {
     int loops = settings.count(Setting.EVENT_LOOPS);
     VertxOptions options = new VertxOptions().setEventLoopPoolSize(loops > 0 ? loops
         : Math.max(FEWEST_LOOPS, Runtime.getRuntime().availableProcessors())).setPreferNativeTransport(true);
     if (Vertx.class.getResource("/io/vertx/tracing/opentelemetry/OpenTelemetryTracingFactory.class") != null) {
       options.setTracingOptions(new TracingOptions()); // without a tracer, Vert.x would warn
     }
-    if (cluster.isEmpty()) { // the loops of a cluster wait for its network, which takes longer than they would spin
-      return Future.succeededFuture(Vertx.builder().with(options)
-          .withTransport(new SpinningTransport(SPIN_NANOS, setup.journal()::isWriting)).build());
-    }
-    return Cluster.start(cluster.get().options(), options)
-        .recover(failure -> Future.failedFuture(cluster.get().cannotJoin(failure)));
+    return options;
   }
 
   @Override

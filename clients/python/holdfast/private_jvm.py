@@ -1,0 +1,179 @@
+"""The JVMs that serve the private hosts of this process. PrivateHosts.java describes the requests and the answers.
+
+A JVM reads requests from a pipe, and ends when that pipe does. So it ends with this process, however that happens."""
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import threading
+import time
+from typing import Any, Iterator, List, Optional, Set
+
+from .processes import forget, is_ending, stop_at_exit
+
+END_S = 5.0
+# What the launcher and Java read. The whole environment would not do: pytest, for one, changes it for each test.
+VARIABLES = re.compile(r"HOLDFAST_(?!AUTHKEY$)|_?JAVA_|JDK_|OTEL_|LC_|LD_|(PATH|LANG|TZ)$")
+HEAP_OPTIONS = re.compile(r"-Xmx|MaxHeapSize|MaxRAM")
+IS_WINDOWS = os.name == "nt"
+
+starting = threading.RLock()  # held until a new host is ready: only then is it known whether its JVM takes others
+_jvms: List["Jvm"] = []
+_this_thread = threading.local()
+
+
+def pauses() -> Iterator[float]:
+    """Yields the seconds since the first time, with pauses that are short compared with the whole wait."""
+    began = time.monotonic()
+    while True:
+        waited = time.monotonic() - began
+        yield waited
+        time.sleep(min(0.005, 0.0003 + waited / 20))
+
+
+def _origin(command: List[str]) -> List[Any]:
+    """All that decides which JVM this command would start now. Only hosts of the same origin share one."""
+    has_relative_path = any(os.path.exists(word) and not os.path.isabs(word) for word in command)
+    return [command, sorted(each for each in os.environ.items() if VARIABLES.match(each[0])),
+            has_relative_path and os.getcwd(), IS_WINDOWS or os.geteuid()]
+
+
+class Jvm:
+    """A process of `holdfast serve`. Each of its hosts is known by its directory."""
+
+    def __init__(self, command: List[str], directory: pathlib.Path, key: bytes) -> None:
+        """Starts it with its first host."""
+        self.origin = _origin(command)
+        self.hosts: Set[pathlib.Path] = {directory}
+        self.is_shared: Optional[bool] = None  # whether it follows requests; known when the first host is ready
+        self.is_sound = True  # until it has left a request unanswered
+        self._pid, self._first = os.getpid(), directory
+        self._has_uninherited_hosts = True
+        # This process keeps both ends, so a request to a JVM that has died raises no SIGPIPE.
+        self._input, self._requests = (open(end, mode, buffering=0) for end, mode in zip(os.pipe(), ("rb", "wb")))
+        _jvms.append(self)
+        try:
+            # A pipe for the output would need a thread that reads it.
+            with open(directory / "said", "ab") as output, open(directory / "log", "ab") as errors:
+                self.process = subprocess.Popen(
+                    command + ["serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http", "off",
+                               "--in-memory", "--data", str(directory), "--config", str(directory / "settings.json"),
+                               "--end-with-input"],
+                    stdin=self._input, stdout=output, stderr=errors, start_new_session=True,
+                    creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
+                    env=dict(os.environ, HOLDFAST_AUTHKEY=key.decode(), HOLDFAST_PRIVATE=str(directory)))
+        except BaseException:
+            self._let_go()
+            raise
+        stop_at_exit(self.end)
+
+    def takes_host(self, origin: List[Any]) -> bool:
+        """A heap size that the user has chosen is meant for one host."""
+        return bool(self.is_shared and self.is_sound and self.origin == origin and self.process.poll() is None
+                    and not (self.hosts and HEAP_OPTIONS.search(repr(origin))))
+
+    def start_host(self, directory: pathlib.Path, key: bytes) -> None:
+        self.hosts.add(directory)
+        self._has_uninherited_hosts = True
+        self._request(do="start", directory=str(directory), key=key.decode())
+
+    def stop_host(self, directory: pathlib.Path) -> None:
+        """Returns when its ports are closed. Takes no lock, because the garbage collector may call it anywhere."""
+        # Windows could not remove the program's working directory, or the first host's files, while the JVM runs.
+        may_stay = self.is_shared and not is_ending() and not (IS_WINDOWS and self.hosts == {directory})
+        if may_stay and directory in self.hosts:
+            self._request(do="stop", directory=str(directory))
+            self._await_end(directory)
+        self.hosts.discard(directory)
+        if not (may_stay and self.is_sound):
+            self.is_sound = False
+            self.end_if_idle()
+
+    def _await_end(self, directory: pathlib.Path) -> None:
+        with contextlib.suppress(FileNotFoundError):  # somebody has cleaned up the temporary files
+            for waited in pauses():
+                if b"ENDED\n" in (directory / "said").read_bytes():
+                    return
+                if waited >= END_S or self.process.poll() is not None:
+                    self.is_sound = False
+                    return
+
+    def _request(self, **request: str) -> None:
+        with contextlib.suppress(ValueError):  # another thread has ended the JVM, which the caller finds out
+            self._requests.write(json.dumps(request).encode() + b"\n")
+
+    def end_if_idle(self) -> None:
+        if not self.hosts:
+            self.end()
+
+    def end(self) -> None:
+        if self._pid != os.getpid():
+            return
+        self._let_go()
+        if IS_WINDOWS:  # the process is only Java's launcher, and files that Java has open cannot be removed
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.process.wait(END_S)
+        self.process.kill()  # it has nothing to keep
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self.process.wait(END_S)
+        shutil.rmtree(self._first, ignore_errors=True)
+        forget(self.end)
+
+    def _let_go(self) -> None:
+        self._requests.close()
+        self._input.close()
+        with contextlib.suppress(ValueError):
+            _jvms.remove(self)
+
+    def announce_fork(self) -> None:
+        if self.is_shared and self.hosts and self._has_uninherited_hosts:
+            self._has_uninherited_hosts = False
+            self._request(do="fork")
+
+    def leave_to_parent(self) -> None:
+        """In a forked child. A JVM that follows no requests cannot wait for the child, which so keeps its pipe."""
+        if self.is_shared is not False:
+            self._let_go()
+        if hasattr(self, "process"):
+            self.process.returncode = 0  # or Python would warn that this process has not waited for it
+
+
+def running_jvm(command: List[str]) -> Optional[Jvm]:
+    """The JVM that takes another host of this command. Ends those that are idle and of no use."""
+    origin = _origin(command)
+    for jvm in _jvms[:]:
+        if jvm.takes_host(origin):
+            return jvm
+        jvm.end_if_idle()
+    return None
+
+
+@contextlib.contextmanager
+def forking_worker() -> Iterator[None]:
+    """The workers of a private host end with this process, so no JVM needs to wait for them."""
+    _this_thread.forks_worker = True
+    try:
+        yield
+    finally:
+        _this_thread.forks_worker = False
+
+
+def _before_fork() -> None:
+    if not getattr(_this_thread, "forks_worker", False):
+        for jvm in _jvms[:]:
+            jvm.announce_fork()
+
+
+def _in_child() -> None:
+    global starting
+    starting = threading.RLock()
+    _this_thread.forks_worker = False
+    for jvm in _jvms[:]:
+        jvm.leave_to_parent()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_before_fork, after_in_child=_in_child)
