@@ -31,7 +31,7 @@ class VertxBridgeTest extends BridgeHost {
   private static final List<String> CALLED = List.of("holdfast.objects", "holdfast.object.jobs",
       "holdfast.object.cart/ann", "holdfast.sessions", "holdfast.sessions.node");
   private static final List<String> INTERNAL = List.of("holdfast.host.node", "holdfast.check.node",
-      "holdfast.objectsX", "holdfast.object.", "holdfast.sessionsX");
+      "holdfast.objectsX", "holdfast.object.", "holdfast.sessionsX", "holdfast.links", "holdfast.links.node");
 
   private RawClient client;
 

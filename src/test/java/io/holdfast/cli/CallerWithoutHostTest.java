@@ -19,6 +19,7 @@ import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedLock;
@@ -36,15 +37,18 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters with a secret and two partitions, and nodes of their Vert.x cluster without a host. */
 @StartsCluster
+@Tag("lane:guides") @Tag("host/network") @Tag("server")
 class CallerWithoutHostTest {
   private static final String LINKS = "holdfast.links.";
   private static final AtomicInteger IDS = new AtomicInteger();
@@ -103,7 +107,7 @@ class CallerWithoutHostTest {
     Future<SharedObjects> connecting = SharedObjects.connect(caller);
     for (Vertx voter : VOTERS) {
       await(voter.deployVerticle(Actors.of(DebtActor.class)));
-      for (String book : List.of("stops", "losses", "news")) {
+      for (String book : List.of("leader", "each", "all", "losses", "news")) {
         await(voter.deployVerticle(SharedVerticle.durable(book, Book.class, Book::new)));
       }
       CONFIGS.put(voter, quiet(VerticleHost.config(directory, 3)));
@@ -214,27 +218,43 @@ class CallerWithoutHostTest {
     assertThat(await(book.entries())).isEqualTo(IntStream.range(0, calls.size()).boxed().toList());
   }
 
-  /** The caller hears nothing while calls run and the voters stop. So for it, they have crashed before they answer. */
   @Test
-  void eachCallTakesEffectOnceThroughTheLossOfTheLeaderAndOfAllVoters() {
-    BookView book = objects.existing(BookView.class, "stops");
+  void eachCallTakesEffectOnceThroughTheLossOfTheLeader() {
+    loseVoters("leader", 1, () -> List.of(leadingVoter()));
+  }
+
+  @Test
+  @ReleaseTest
+  void eachCallTakesEffectOnceThroughTheLossOfEachVoter() {
+    loseVoters("each", VOTERS.size(), VOTERS.stream().map(List::of).iterator()::next);
+  }
+
+  @Test
+  @ReleaseTest
+  void eachCallTakesEffectOnceThroughARestartOfAllVoters() {
+    loseVoters("all", 1, () -> VOTERS);
+  }
+
+  /** The caller hears nothing while calls run and the voters stop. So for it, they have crashed before they answer. */
+  private static void loseVoters(String name, int rounds, Supplier<List<Vertx>> victims) {
+    BookView book = objects.existing(BookView.class, name);
     SharedLock held = objects.lock("held");
     await(held.acquire());
     await(book.entries());
     String session = objects.session();
     List<Future<Integer>> calls = new ArrayList<>();
-    for (boolean isAll : List.of(false, true)) {
-      Vertx leader = leadingVoter();
-      BookView atLeader = await(SharedObjects.connect(leader)).existing(BookView.class, "stops");
+    for (int round = 0; round < rounds; round++) {
+      List<Vertx> lost = victims.get();
+      BookView atVoter = await(SharedObjects.connect(lost.get(0))).existing(BookView.class, name);
       loses = node -> node == caller;
       IntStream.range(0, 20).forEach(call -> calls.add(book.enter(calls.size())));
-      until("the calls to run", () -> await(atLeader.entries()).size() == calls.size());
-      stopAll(isAll ? VOTERS : List.of(leader));
+      until("the calls to run", () -> await(atVoter.entries()).size() == calls.size());
+      stopAll(lost);
       assertThat(calls.get(calls.size() - 1).isComplete()).isFalse();
 
       loses = node -> false;
       IntStream.range(0, 20).forEach(call -> calls.add(book.enter(calls.size())));
-      startAll(isAll ? VOTERS : List.of(leader));
+      startAll(lost);
       assertLedger(book, calls);
     }
     assertThat(objects.session()).isEqualTo(session);
