@@ -140,6 +140,8 @@ public final class SharedObjects implements ProxiesWithOptions {
    * the objects of other hosts but owns none; otherwise a private one, whose objects only this JVM can use. To use the
    * objects of another JVM without a cluster, call {@link #connect(Vertx, String, String)}.
    *
+   * <p>Beside voters on a clustered Vert.x, this node needs no settings: its calls travel over the event bus.
+   *
    * <p>In a cluster, this node or another may start its host later. Calls wait for the first host, and their deadlines
    * begin when it has started. The log says so after three seconds.
    */

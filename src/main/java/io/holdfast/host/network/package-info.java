@@ -1,5 +1,5 @@
 /**
- * The sockets between nodes: TLS links at the port of the log, and the event bus for pairs that have none.
+ * The sockets between nodes: TLS links at the port of the log, and the event bus for all other pairs.
  *
  * <p>A {@code Link} is a TLS connection between two nodes, on the port of the log ({@code LinkSocket}). Each node dials
  * all voters that it knows of ({@code Links}). Links run on the core's thread, so heartbeats continue while objects are
@@ -12,5 +12,10 @@
  *
  * <p>A {@code HostVerticle} on an application's own Vert.x has only links, and starts no Hazelcast. If that Vert.x is
  * clustered, voters publish the addresses of their links on its event bus ({@code BusDiscovery}).
+ *
+ * <p>Nodes of that Vert.x cluster without the secret are <em>guests</em> ({@code GuestNetwork}), such as those that
+ * only connect a client. Each has a {@code Link} to each host with the secret, whose connections consist of event-bus
+ * messages ({@code BusLinks}, {@code BusConnection}). So the core treats a guest as any node without a log, but takes
+ * only the messages of {@code GuestRights} from it, and never believes that it is a voter or leads.
  */
 package io.holdfast.host.network;
