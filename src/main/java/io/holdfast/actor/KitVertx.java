@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.system.LibraryVersions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -22,7 +23,12 @@ final class KitVertx implements InvocationHandler {
 
   /** Kits are never closed, so they share one whose threads keep no JVM alive. */
   private static final class OfAllKits {
-    static final Vertx VERTX = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
+    static final Vertx VERTX;
+
+    static {
+      LibraryVersions.onClassPath().requireAll();
+      VERTX = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
+    }
   }
 
   @Override

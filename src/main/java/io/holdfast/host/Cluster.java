@@ -6,6 +6,7 @@ import io.holdfast.error.MissingDependency;
 import io.holdfast.host.hazelcast.ClusterMembers;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.HazelcastMember;
+import io.holdfast.system.LibraryVersions;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -48,6 +49,7 @@ public final class Cluster {
 
   /** As {@link #join(ClusterOptions, VertxOptions)}, with the default options of Vert.x. */
   public static Future<Vertx> join(ClusterOptions options) {
+    LibraryVersions.onClassPath().requireAll(); // before the options of Vert.x, which use both
     return join(options, new VertxOptions());
   }
 
@@ -80,6 +82,7 @@ public final class Cluster {
   }
 
   private static Future<Vertx> start(ClusterOptions options, VertxOptions vertxOptions, boolean isLate) {
+    LibraryVersions.onClassPath().requireAll();
     try {
       MissingDependency.require("io.vertx.spi.cluster.hazelcast.HazelcastClusterManager", "a cluster",
           "io.vertx:vertx-hazelcast");

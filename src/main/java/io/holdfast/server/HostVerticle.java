@@ -4,6 +4,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.VertxHost;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.VoterForm.Argument;
+import io.holdfast.system.LibraryVersions;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -115,6 +116,7 @@ public final class HostVerticle implements Deployable {
   /** Fails with the message of {@code holdfast serve} if a setting is wrong, after it has closed what it had opened. */
   @Override
   public Future<?> deploy(Context context) {
+    LibraryVersions.onClassPath().requireJackson();
     List<?> config = List.of(EmbeddingProgram.configOf(context), arguments);
     return VertxHost.of(context.owner()).share(context, config, previous -> {
       Server own = prepared != null ? prepared : EmbeddingProgram.serverFor(context, arguments);

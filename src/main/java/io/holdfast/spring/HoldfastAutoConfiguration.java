@@ -1,6 +1,7 @@
 package io.holdfast.spring;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.system.LibraryVersions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
@@ -32,6 +34,18 @@ public final class HoldfastAutoConfiguration {
       "${management.health.holdfast.enabled:${management.health.defaults.enabled:true}}";
 
   HoldfastAutoConfiguration() {
+  }
+
+  /** Runs before any bean is made, so also before the application's own Vert.x. */
+  @Bean
+  static BeanFactoryPostProcessor holdfastLibraryCheck() {
+    return beans -> {
+      try {
+        LibraryVersions.onClassPath().requireAll();
+      } catch (LinkageError tooOld) {
+        throw new StartFailure(tooOld.getMessage(), null);
+      }
+    };
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package io.holdfast.testing;
 
+import io.holdfast.system.LibraryVersions;
 import io.holdfast.testing.Comparison.Seen;
 import io.holdfast.testing.DurableKit.Deployment;
 import io.vertx.core.Vertx;
@@ -82,6 +83,7 @@ final class RestoreCheck {
   }
 
   private static void withVertx(Consumer<Vertx> use) {
+    LibraryVersions.onClassPath().requireAll();
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(2).setUseDaemonThread(true));
     try {
       use.accept(vertx);

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.core.io.SegmentedStringWriter;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.holdfast.system.LibraryVersions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -55,12 +56,16 @@ public final class ValueJson {
   private static final long BITS_OF_MAX_DIGITS = (long) Math.ceil(MAX_DIGITS * Math.log(10) / Math.log(2));
   private static final int SHOWN = 120;
 
+  static {
+    LibraryVersions.onClassPath().requireJackson();
+  }
+
   /**
    * The JSON factory for all input from outside. It does not limit the length of text, because frames have a limit. It
    * does not intern names or keep them in the table that Jackson shares between parsers, where the keys of a hostile
    * message would remain.
    */
-  public static final JsonFactory FACTORY = JacksonVersions.onClassPath().explaining(() -> new StrictUtf8Factory(
+  public static final JsonFactory FACTORY = new StrictUtf8Factory(
       new JsonFactoryBuilder().streamReadConstraints(StreamReadConstraints.builder()
           .maxNestingDepth(MAX_BRACKETS)
           .maxNumberLength(MAX_DIGITS)
@@ -71,7 +76,7 @@ public final class ValueJson {
       .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
       .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
-      .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8))); // also characters beyond U+FFFF
+      .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)); // also characters beyond U+FFFF
 
   private ValueJson() {
   }
