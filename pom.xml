@@ -345,6 +345,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- reads the examples of the guide to Spring Boot -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.4</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- a framework whose proxies the tests share, beside those of Spring -->
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>

@@ -23,6 +23,11 @@ public class ShopApplication {
     return objects.actor(Cart.class, customer).add(sku).await();
   }
 
+  @PostMapping("/till/{sku}")
+  long sell(@PathVariable String sku) {
+    return objects.existing(TillView.class, "till").sell(sku).await();
+  }
+
   public static void main(String[] arguments) {
     SpringApplication.run(ShopApplication.class, arguments);
   }

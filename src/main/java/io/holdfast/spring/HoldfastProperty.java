@@ -87,7 +87,8 @@ record HoldfastProperty<T>(String name, Bindable<T> type, Object absent, String 
   static String inWordsOfSpring(String text) {
     String changed = text;
     for (Setting setting : Setting.values()) {
-      String before = setting.key().matches("[a-z]+") ? "config: " : "(?:config: |(?<![\\w./'-]))";
+      String before = setting.key().matches("[a-z]+") ? "(?:config: |the default of )"
+          : "(?:config: |the default of |(?<![\\w./'-]))";
       changed = changed.replaceAll(before + Pattern.quote(setting.key()) + "(?![\\w/'-]|\\.\\w)", nameOf(setting));
     }
     return changed.replaceAll("(?m)^config: ", "");

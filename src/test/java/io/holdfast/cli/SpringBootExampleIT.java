@@ -1,143 +1,183 @@
 package io.holdfast.cli;
 
+import static io.holdfast.cli.SpringShop.EXAMPLE;
+import static io.holdfast.cli.SpringShop.JAR;
+import static io.holdfast.cli.SpringShop.start;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Builds and runs examples/spring-boot as its README says. */
+/** Builds examples/spring-boot as its README says, and runs its fat jar. */
 @ReleaseTest
 @Tag("lane:commands") @Tag("server") @Tag("examples") @Tag("packaging")
 class SpringBootExampleIT {
-  private static final Path EXAMPLE = Path.of("examples/spring-boot");
-  private static final String JAR = "-jar target/shop-1.0.jar";
-  /** With the resources as plain files on the class path. */
-  private static final String AS_IN_AN_IDE = "-cp src/main/resources:target/shop-1.0.jar "
-      + "org.springframework.boot.loader.launch.JarLauncher";
+  private static final String ACTUATOR = "-spring-boot-starter-actuator\n+";
 
   @TempDir
   Path directory;
-  private String address;
+  private final List<SpringShop> replicas = new ArrayList<>();
 
   @AfterEach
-  void deleteTheLinks() throws IOException {
+  void cleanUp() throws IOException {
+    replicas.forEach(SpringShop::close);
     MavenRepository.deleteLinks(directory);
+  }
+
+  private void build(List<String> changes) throws Exception {
+    SpringShop.copy(EXAMPLE, directory, changes);
+    SpringShop.build(directory, "package");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"3.5", "4"})
-  void theShopStartsQuietlyAndKeepsItsCarts(String boot) throws Exception {
-    copy(boot.equals("4") ? List.of()
-        : List.of(ReadmeIT.blocks("diff", Files.readString(EXAMPLE.resolve("README.md"))).get(0).split("\n\n")));
-    Files.writeString(Files.createDirectory(directory.resolve("src/main/resources/data")).resolve("prices.csv"), "");
-    build();
+  void theShopStartsQuietlyAndKeepsItsObjects(String boot) throws Exception {
+    build(SpringShop.changesFor(boot));
 
-    try (CommandRun shop = start(AS_IN_AN_IDE)) {
-      shop.awaitLine("Started ShopApplication");
-      assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
-      assertThat(directory.resolve("data/journal")).as("not the folder on the class path").isDirectory();
-      assertThat(new JsonObject(request("GET", "/actuator/health").body()).getJsonObject("components")
+    try (SpringShop shop = start(directory, JAR).started()) {
+      assertThat(shop.request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+      assertThat(shop.request("POST", "/till/cake").body()).isEqualTo("420");
+      assertThat(shop.request("POST", "/till/soup").statusCode()).isEqualTo(404);
+      assertThat(shop.request("POST", "/carts/ann/soup").statusCode()).isEqualTo(404);
+      assertThat(new JsonObject(shop.request("GET", "/actuator/health/readiness").body()).getJsonObject("components")
           .getJsonObject("holdfast").getString("status")).isEqualTo("UP");
-      Ended second = start(JAR).ended();
+      Ended second = start(directory, JAR).run().ended();
       assertThat(second.code()).as("its directory is in use: %s", second).isEqualTo(1);
-      assertThat(shop.terminate().ended().out()).hasSizeLessThan(30)
+      assertThat(second.out()).anyMatch(line -> line.startsWith("the host cannot start: holdfast.data: "))
+          .noneMatch(line -> line.startsWith("\tat "));
+      List<String> takings = shop.follow("/takings");
+      until("the stream is open", () -> takings.contains("data:420"));
+      assertThat(shop.run().terminate().ended().out()).hasSizeLessThan(30)
           .anyMatch(line -> line.contains("Spring Boot") && line.contains("(v" + boot + "."))
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
     }
-    try (CommandRun shop = start(JAR + " --holdfast.config.limits.objects=1")) {
-      shop.awaitLine("Started ShopApplication");
-      assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
-      assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
-      assertThat(shop.terminate().ended().out()).anyMatch(line -> line.contains("this host has 1 objects"));
+    try (SpringShop shop = start(directory, JAR + " --shop.cents.cake=500 --spring.main.lazy-initialization=true")
+        .started()) {
+      assertThat(shop.request("POST", "/carts/ann/tea").body()).isEqualTo("700");
+      assertThat(shop.request("POST", "/till/cake").body()).as("with the new bean").isEqualTo("920");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5", "4"})
+  @StartsCluster
+  void everyReplicaHearsTheTillThroughTheLossOfEach(String boot) throws Exception {
+    build(SpringShop.changesFor(boot));
+    List<String> members = List.of(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(),
+        ClusterOfHosts.freeAddress());
+    String name = UUID.randomUUID().toString();
+    for (int i = 0; i < 3; i++) { // as the default does, but at free ports
+      Files.writeString(directory.resolve("cluster" + i + ".xml"), Files.readString(Path.of("cluster.xml"))
+          .replaceAll("(?s)<member>.*</member>", "<member>" + String.join("</member><member>", members) + "</member>")
+          .replace(">5701<", ">" + members.get(i).replaceAll(".*:", "") + "<").replace(">holdfast<", ">" + name + "<"));
+    }
+    try (SpringShop alone = replica(0)) {
+      alone.run().awaitLine("waiting for", 180);
+      assertThat(alone.run().terminate().ended().code()).as("SIGTERM ends the wait for the others").isNotZero();
+    }
+    for (int i = 0; i < 3; i++) {
+      replicas.add(replica(i));
+    }
+    replicas.forEach(SpringShop::started);
+
+    long cents = 0;
+    for (int lost = 0; lost < 3; lost++) { // so one of them runs the till
+      List<List<String>> heard = new ArrayList<>(replicas.stream().map(shop -> shop.follow("/takings")).toList());
+      sellAndHear(replicas.get(lost), cents += 350, heard);
+      replicas.get(lost).run().kill().ended();
+      heard.remove(lost);
+      sellAndHear(replicas.get((lost + 1) % 3), cents += 350, heard);
+      assertThat(replicas.get((lost + 2) % 3).request("POST", "/till/soup").statusCode()).isEqualTo(404);
+      if (lost < 2) {
+        replicas.set(lost, replica(lost).started());
+      }
+    }
+    assertThat(replicas.get(0).run().terminate().ended().out()).noneMatch(line -> line.contains("not stopped cleanly"));
+  }
+
+  private SpringShop replica(int number) throws IOException {
+    return start(directory, JAR + " --holdfast.cluster.expect=3 --holdfast.data=data" + number
+        + " --holdfast.cluster.config-file=cluster" + number + ".xml");
+  }
+
+  private static void sellAndHear(SpringShop seller, long cents, List<List<String>> streams) throws Exception {
+    assertThat(seller.request("POST", "/till/tea").body()).isEqualTo(Long.toString(cents));
+    until("all replicas have heard of " + cents, () -> streams.stream().allMatch(all -> all.contains("data:" + cents)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.5.16, set netty.version=4.2.", "3.1.12, set jackson-bom.version=2.21.8 and netty.version=4.2."})
+  void librariesThatAreTooOldGiveOneMessageWithThePropertiesToSet(String boot, String advice) throws Exception {
+    build(List.of("-<version>4.2.0<\n+<version>" + boot + "<"));
+
+    Ended failed = start(directory, JAR).run().ended();
+
+    assertThat(failed.code()).isEqualTo(1);
+    assertThat(failed.out()).anyMatch(line -> line.startsWith("Holdfast needs") && line.contains(advice))
+        .noneMatch(line -> line.startsWith("\tat "));
+  }
+
+  @Test
+  void objectsSurviveARestartByDevtoolsAndNeedNoActuator() throws Exception {
+    SpringShop.copy(EXAMPLE, directory, List.of(ACTUATOR + "spring-boot-devtools"));
+    SpringShop.build(directory, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath",
+        "-Dmdep.outputFile=libraries");
+
+    try (SpringShop shop = start(directory, "-cp target/classes:$(cat libraries) shop.ShopApplication "
+        + "--spring.devtools.livereload.enabled=false").started()) {
+      assertThat(shop.request("POST", "/till/tea").body()).isEqualTo("350");
+      assertThat(shop.request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+      Files.writeString(directory.resolve("target/classes/application.yaml"), "shop.cents.soup: 7\n",
+          StandardOpenOption.APPEND);
+      shop.run().awaitLine("Restarting due to");
+      shop.started();
+
+      List<String> takings = shop.follow("/takings");
+      assertThat(shop.request("POST", "/till/soup").body()).isEqualTo("357");
+      assertThat(shop.request("POST", "/carts/ann/soup").body()).isEqualTo("357");
+      assertThat(shop.request("POST", "/till/pie").statusCode()).isEqualTo(404);
+      until("the new listener hears it", () -> takings.contains("data:357"));
     }
   }
 
   @Test
-  @StartsCluster
-  void threeShopsFormOneClusterByTheirYaml() throws Exception {
-    copy(List.of("-127.0.0.1:788${node}\n+${address${node}}", "-127.0.0.1:7881\n+'${address1}'",
-        "-127.0.0.1:7882\n+'${address2}'", "-127.0.0.1:7883\n+'${address3}'"));
-    build();
-    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
-    Files.writeString(directory.resolve("authkey"), "a key of all clients");
-    String node = JAR + " --spring.profiles.active=cluster --address1=%s --address2=%s --address3=%s --node="
-        .formatted(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
-    try (CommandRun first = start(node + 1)) {
-      String survivor = address;
-      try (CommandRun second = start(node + 2);
-          CommandRun third = start(node + "3 --logging.level.org.apache.ratis=info")) {
-        for (CommandRun shop : List.of(first, second, third)) {
-          shop.awaitLine("Started ShopApplication");
-        }
-        assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
-        assertThat(third.kill().ended().out()).anyMatch(line -> line.contains("INFO org.apache.ratis"));
-        address = survivor;
-        assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("700");
-        assertThat(second.kill().ended().out()).noneMatch(line -> line.contains("INFO org.apache.ratis"));
-      }
+  void aCallerNeedsOnlyTheSmallArtifact() throws Exception {
+    build(List.of("-holdfast-host\n+holdfast"));
+    try (TestHost host = new TestHost(directory, List.of()).withKeyInFile().start();
+        SpringShop shop = start(directory, JAR + " --holdfast.client.addresses=" + host.at("bridge")
+            + " --holdfast.client.key-file=" + host.keyFile()).started()) {
+      until("it is ready", () -> shop.request("GET", "/actuator/health/readiness").statusCode() == 200);
     }
   }
 
-  private void build() throws Exception {
-    Ended built = CommandRun.program(directory, MavenRepository.in(directory),
-        List.of("mvn", "-B", "-q", "package")).ended(CommandRun.BUILD_S);
-    assertThat(built.code()).as("%s", built).isZero();
-  }
-
-  /** @param changes each has lines that begin with - and +, as in a diff */
-  private void copy(List<String> changes) throws IOException {
-    try (Stream<Path> files = Stream.concat(Stream.of(EXAMPLE.resolve("pom.xml")),
-        Files.walk(EXAMPLE.resolve("src")))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String text = Files.readString(file);
-        for (String change : changes) {
-          text = text.replace(side(change, "-"), side(change, "+"));
-        }
-        Path copy = directory.resolve(EXAMPLE.relativize(file));
-        Files.createDirectories(copy.getParent());
-        Files.writeString(copy, text);
-      }
+  @Test
+  void noJarOfOursHasSpringAndTheRunnableOneHasNoClassThatNeedsIt() throws IOException {
+    try (ZipFile run = new ZipFile("target/holdfast-run.jar"); ZipFile library = new ZipFile("target/holdfast.jar")) {
+      assertThat(run.stream().map(ZipEntry::getName)).noneMatch(name ->
+          name.matches("(org/springframework|io/holdfast/spring/|META-INF/spring).*"));
+      assertThat(library.stream().map(ZipEntry::getName)).noneMatch(name -> name.startsWith("org/springframework"));
     }
-  }
-
-  private static String side(String change, String sign) {
-    return change.lines().filter(line -> line.startsWith(sign)).map(line -> line.substring(1))
-        .collect(Collectors.joining("\n"));
-  }
-
-  private CommandRun start(String arguments) throws IOException {
-    address = ClusterOfHosts.freeAddress();
-    return CommandRun.program(directory, Map.of("SERVER_PORT", address.replaceAll(".*:", ""),
-        "LOGGING_PATTERN_CONSOLE", "%msg | %level %logger %X{holdfast.object} %X{holdfast.operation}%n"),
-        List.of("bash", "-c", "exec java " + HostJvm.SHORT_LIVED + " " + arguments));
-  }
-
-  private HttpResponse<String> request(String method, String path) throws Exception {
-    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build().send(HttpRequest.newBuilder(
-        URI.create("http://" + address + path)).method(method, HttpRequest.BodyPublishers.noBody()).build(),
-        HttpResponse.BodyHandlers.ofString());
   }
 }

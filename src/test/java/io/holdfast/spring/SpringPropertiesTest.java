@@ -13,25 +13,30 @@ import io.holdfast.server.settings.Settings;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.DefaultResourceLoader;
 
 class SpringPropertiesTest {
   private static final Path METADATA = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+  private static final Path EXAMPLE = Path.of("examples/spring-boot/src/main/java/shop");
 
   private static HoldfastProperties properties(Environment environment) {
     return new HoldfastProperties(environment, SpringPropertiesTest.class.getClassLoader());
@@ -124,8 +129,9 @@ class SpringPropertiesTest {
   @Test
   void theErrorsOfTheHostNameProperties() {
     assertThat(HoldfastProperty.inWordsOfSpring("config: data: cannot use '/a/cluster.name': no data\n"
-        + "config: give cluster.address and cluster.secretFile, or set inMemory."))
+        + "the default of data: in use\nconfig: give cluster.address and cluster.secretFile, or set inMemory."))
         .isEqualTo("holdfast.data: cannot use '/a/cluster.name': no data\n"
+            + "holdfast.data: in use\n"
             + "give holdfast.cluster.address and holdfast.cluster.secret-file, or set holdfast.in-memory.");
   }
 
@@ -154,6 +160,28 @@ class SpringPropertiesTest {
     Config own = HazelcastDiscovery.config(withFile, new DefaultResourceLoader());
     assertThat(own.getClusterName()).isEqualTo("own");
     assertThat(own.getProperty("hazelcast.shutdownhook.enabled")).isEqualTo("false");
+  }
+
+  @Test
+  void theGuideHasValidPropertiesAndTheCodeOfTheExample() throws IOException {
+    String guide = Files.readString(Path.of("docs/spring.md"));
+    List<String> configuration = Files.readAllLines(EXAMPLE.resolve("HoldfastConfiguration.java"));
+    assertThat(configuration).hasSizeLessThanOrEqualTo(15);
+    String example = String.join("", configuration) + Files.readString(EXAMPLE.resolve("ShopApplication.java"));
+    assertThat(blocks("java", guide)).hasSize(2).allSatisfy(code ->
+        assertThat(example).containsIgnoringWhitespaces(code));
+
+    assertThat(blocks("yaml", guide)).hasSize(2).allSatisfy(yaml -> {
+      StandardEnvironment environment = environment("holdfast.throwing=java.lang.Exception");
+      new YamlPropertySourceLoader().load("guide", new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8)))
+          .forEach(environment.getPropertySources()::addLast);
+      settings(environment);
+    });
+  }
+
+  private static List<String> blocks(String language, String page) {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page).results().map(found -> found.group(1))
+        .toList();
   }
 
   @Test
