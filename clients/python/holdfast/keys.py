@@ -8,6 +8,7 @@ from typing import Union
 # What the host takes for white space. That of str.strip() also has spaces that do not break a line.
 _SPACE = ("\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a"
           "\u2028\u2029\u205f\u3000")
+_SALT_LENGTH = 16
 
 
 def given_key(given: Union[None, bytes, str]) -> bytes:
@@ -48,6 +49,17 @@ def key_of_program() -> bytes:
     return hmac.new(secret, b"holdfast private host", hashlib.sha256).hexdigest().encode()
 
 
-def key_of_private_host(salt: str) -> bytes:
-    """The key of one private host, which opens no other. A pickled proxy has only the salt, which is no secret."""
-    return hmac.new(key_of_program(), salt.encode(), hashlib.sha256).hexdigest().encode()
+def key_of_private_host(salt: bytes = b"") -> bytes:
+    """The key of one private host, which opens no other. It begins with its salt, which is random unless given."""
+    salt = salt or os.urandom(_SALT_LENGTH // 2).hex().encode()
+    return salt + hmac.new(key_of_program(), salt, hashlib.sha256).hexdigest().encode()
+
+
+def salt_of(key: bytes) -> bytes:
+    """The part of a private host's key that is no secret. From it, this program's processes can make the rest."""
+    return key[:_SALT_LENGTH]
+
+
+def is_of_private_host(key: bytes) -> bool:
+    """Whether this program has made the key."""
+    return hmac.compare_digest(key, key_of_private_host(salt_of(key)))

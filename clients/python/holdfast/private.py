@@ -55,8 +55,7 @@ class PrivateHost:
         """@param context: of multiprocessing, for its workers; @param end_s: how long each of them may take to end"""
         self.context, self.end_s = context or multiprocessing, end_s
         self.pid = os.getpid()
-        self.salt = os.urandom(8).hex()
-        self.key = key_of_program()
+        self.key = key_of_private_host()
         self.directory = tempfile.mkdtemp(prefix="holdfast-")
         self.workers: List[Any] = []  # processes: supervisors of those that run functions, and those with objects
         self.functions = 0  # how many run functions

@@ -16,7 +16,7 @@ from typing import Any, Deque, Dict, Generator, Iterable, Iterator, List, NamedT
 
 from .errors import (BY_CODE, BadArguments, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout,
                      TooLarge, Unavailable, Unknown, add_attributes, error_of)
-from .keys import key_of_program
+from .keys import is_of_private_host
 from .lanes import Lanes
 from .raised import as_raised
 from .replacements import ENDING, Replacements
@@ -618,7 +618,7 @@ class Session:
         which matters only to a call."""
         if self.over or self.host_has_ended or not self.begun:
             return False
-        is_borrowed = self.is_guest or not self.settings.private and self.settings.key == key_of_program()
+        is_borrowed = self.is_guest or not self.settings.private and is_of_private_host(self.settings.key)
         return not is_borrowed or any(not call.errand for call in self.unanswered())
 
     def overdue(self, call: Call, away_since: Optional[float]) -> Optional[HoldfastError]:

@@ -9,7 +9,7 @@ from .actor_names import proxy_type
 from .comparisons import Steps, class_to_compare, comparison, holding, leave_to_host
 from .equality import key_in
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
-from .keys import key_of, key_of_program
+from .keys import key_of, key_of_private_host, salt_of
 from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
 from .replacements import now
@@ -225,7 +225,8 @@ class Proxy:
         if settings.tls is not None and _is_spawning():
             raise TypeError("a process that is started anew cannot get a proxy of a connection with TLS; "
                             "make a Manager there")
-        key = settings.key if _is_spawning() else b""  # stays out of all other pickles
+        # The key stays out of all other pickles.
+        key = settings.key if _is_spawning() else salt_of(settings.key) if settings.private else b""
         at = self._holdfast_reference()
         self._line.spread.note_pickle()
         parts = (settings._replace(key=key, tls=None), at.type, at.name, at.incarnation, self._asked,
@@ -335,16 +336,16 @@ def line_of(settings: Settings) -> Any:
     """This process's connection to that host."""
     for line in _lines_to(settings):
         return line
-    line = connected(Connection, settings if settings.key else settings._replace(key=_own_key(settings)))
+    line = connected(Connection, settings._replace(key=_own_key(settings)))
     line.session.is_guest = settings.private
     return line
 
 
 def _own_key(settings: Settings) -> bytes:
-    """The key for a proxy that came without one, as they all do but for those of a new process."""
-    if settings.private:
-        return key_of_program()
-    return key_of(None)
+    """A proxy comes without its key, unless it is for a new process. That of a private host brings the salt."""
+    if settings.private and settings.key == salt_of(settings.key):
+        return key_of_private_host(settings.key)
+    return settings.key or key_of(None)
 
 
 def connected(connection: Any, settings: Settings) -> Any:

@@ -81,6 +81,7 @@ class SharedTest(unittest.TestCase):
             self.assertEqual(pid_of(self.first), pid_of(second))
             self.first.named("a").list([1])
             self.assertRaises(holdfast.NoSuchObject, second.find, "a")
+            self.assertRaises(holdfast.Denied, holdfast.Manager, second.address, self.first._host.key)
             host = second._host
         for address in host.bridge, host.python:
             self.assertRaises(ConnectionRefusedError, socket.create_connection, tuple(address.split(":")))

@@ -55,7 +55,7 @@ final class PrivateHost implements HostProgram {
     terminal = new Terminal(process.in(), process.out(), process.err(), environment, process.directory(), false);
   }
 
-  /** Serves until {@link #stop}. Blocks at first, and completes when all is closed. Never fails. */
+  /** Serves until {@link #stop}. Blocks at first. Completes or fails when all is closed. */
   Future<Void> run() {
     Promise<Void> ended = Promise.promise(); // of no context, because it outlives Vert.x
     try {
@@ -66,7 +66,7 @@ final class PrivateHost implements HostProgram {
       vertx.deployVerticle(new HostVerticle(server))
           .compose(deployed -> stopRequested.future().compose(stop -> vertx.undeploy(deployed))).onComplete(served);
       served.future().eventually(vertx::close).onComplete(ended);
-    } catch (RuntimeException | OutOfMemoryError failure) {
+    } catch (RuntimeException | Error failure) {
       ended.fail(failure);
     }
     return ended.future();
