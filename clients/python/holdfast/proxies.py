@@ -6,6 +6,7 @@ import functools
 import itertools
 from abc import ABCMeta
 from collections.abc import MutableMapping, MutableSequence, MutableSet
+from multiprocessing import managers
 from typing import TYPE_CHECKING
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
@@ -427,6 +428,9 @@ class Namespace(Proxy, natives.Namespace):
             object.__delattr__(self, name)
         else:
             self._call("delete", name)
+
+    def _getvalue(self) -> Any:
+        return managers.Namespace(**dict(self._call("items")))
 
 
 def operations_of(namespace: Namespace) -> operations.NamespaceOperations:

@@ -271,6 +271,13 @@ def standard_proxies_of_data(m: Any) -> Seen:
 
 
 @PROGRAMS.append
+def initial_contents_and_copies(m: Any) -> Seen:
+    yield list(m.Array("h", b"abcd")), list(m.Array("b", bytearray([255]))), list(m.Array("i", range(2)))
+    names = m.Namespace(a=[1])
+    yield vars(copy.deepcopy(names)), type(names._getvalue())
+
+
+@PROGRAMS.append
 def classes_of_proxies(m: Any) -> Seen:
     kinds = [each for each in vars(managers).values() if isinstance(each, type) and each.__name__.endswith("Proxy")]
     with m.Pool(1) as pool:

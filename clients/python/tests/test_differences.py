@@ -1,6 +1,9 @@
-"""Each row of "What differs from multiprocessing", and what used to be one."""
+"""Each row of docs/reference/python-differences.md, and what used to be one."""
+import array
 import asyncio
 import contextlib
+import dataclasses
+import decimal
 import functools
 import multiprocessing
 import os
@@ -10,13 +13,14 @@ import tempfile
 import unittest
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import managers, util
-from typing import Any, Iterator
+from typing import Any, Callable, Iterator
 from unittest import mock
 
 import holdfast
 from holdfast import aio
 
 from .drop_in import Boss, Clerk, NoBudget, call, office, throw
+from .equals import Job, Level, Single, Suit, noon
 from .host import starts_hosts
 from .marks import also_on
 from .test_released_managers import Invalid, Narrow, Tally
@@ -53,6 +57,79 @@ def use_dict(entries: Any) -> Any:
     return len(entries), list(entries), entries["b"], "c" in entries, entries.pop("x", 0), str(entries)
 
 
+@dataclasses.dataclass(order=True)
+class Rank:
+    number: int
+
+
+class Descending(int):
+    def __lt__(self, other: int) -> bool:
+        return int(self) > int(other)
+
+
+def after(proxy: Any, method: str, *args: Any) -> Any:
+    with contextlib.suppress(TypeError):
+        getattr(proxy, method)(*args)
+    return proxy._getvalue()
+
+
+def seen_by_another_process(proxy: Any) -> Any:
+    holdfast.comparisons.holding.clear()
+    return proxy
+
+
+def loop_and_append(items: Any) -> list[Any]:
+    return [each for each in items if each != 1 or not items.append(2)]
+
+
+def nested(levels: int) -> list[Any]:
+    return [nested(levels - 1)] if levels else []
+
+
+def call_back(m: Any) -> list[int]:
+    heard: list[int] = []
+    with m.Pool(1) as pool:
+        pool.apply_async(abs, [1], callback=heard.append).wait()
+    return heard
+
+
+def outcome(row: Callable[[Any], Any], m: Any) -> Any:
+    try:
+        return row(m)
+    except Exception as error:
+        return type(error)
+
+
+# What a program does, what it gets from CPython, and what it gets from us without a warning.
+ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
+    (lambda m: 1 in seen_by_another_process(m.list([Level.ONE])), True, False),
+    (lambda m: Single("a") in m.dict(a=1), False, True),
+    (lambda m: m.dict().setdefault(Rank(1), 1), TypeError, 1),
+    (lambda m: 10 ** 500 in m.list([decimal.Decimal(10 ** 500)]), True, False),
+    (lambda m: after(m.list([Descending(1), Descending(2)]), "sort"), [2, 1], [1, 2]),
+    (lambda m: after(m.list([float("nan"), 1]), "sort")[0] == 1, False, True),
+    (lambda m: after(m.dict(), "update", [(1, 2), 3]), {1: 2}, {}),
+    (lambda m: after(m.list([2, 1, 3, "a"]), "sort"), [1, 2, 3, "a"], [2, 1, 3, "a"]),
+    (lambda m: loop_and_append(m.list([1])), [1, 2], [1]),
+    (lambda m: str(m.list([Job(1), Suit.HEARTS])), str([Job(1), Suit.HEARTS]),
+     "[<python tests.equals.Job>, <python tests.equals.Suit>]"),
+    (lambda m: len(str(m.list(["a" * 2_000_000]))), 2_000_004, 1_048_576),
+    (lambda m: m.Array("i", [1])[:], array.array("i", [1]), [1]),
+    (lambda m: type(m.Value("i", 1)._getvalue()), managers.Value, int),
+    (lambda m: m.Lock().acquire(timeout=-2), ValueError, True),
+    (lambda m: isinstance(iter(m.dict()), managers.BaseProxy), True, False),
+    (call_back, [], [1]),
+    (lambda m: (isinstance(m, managers.BaseManager), hasattr(m, "anything")), (True, False), (False, True)),
+    (lambda m: bool(m.Queue("x")), True, TypeError),
+    *((lambda m, items=items: m.list(items).sort(), None, TypeError) for items in (
+        [Rank(2), Rank(1)], list(Level), [pathlib.Path("b"), pathlib.Path("a")], [{1}, {2}], [noon(2, 0), noon(1, 0)])),
+    (lambda m: len(m.list([0]) * 3_000_000), 3_000_000, holdfast.TooLarge),
+    (lambda m: len(m.dict(a=nested(150))), 1, holdfast.BadArguments),
+    (lambda m: after(m.dict(), "__setitem__", "a", nested(150)), {"a": nested(150)}, {"a": nested(150)}),
+    (lambda m: m._number_of_objects() >= 0, True, AttributeError),
+]
+
+
 @starts_hosts
 class DifferencesTest(unittest.TestCase):
     @classmethod
@@ -68,6 +145,12 @@ class DifferencesTest(unittest.TestCase):
         with self.assertLogs("holdfast") as logs:
             yield
         self.assertEqual([True], [text in each for each in logs.output], logs.output)
+
+    def test_each_manager_does_what_the_page_says(self) -> None:
+        for number, (row, theirs, ours) in enumerate(ROWS):
+            with self.subTest(number), mock.patch.object(holdfast.comparisons, "tell") as tell:
+                self.assertEqual((theirs, ours), (outcome(row, self.standard), outcome(row, self.m)))
+                tell.assert_not_called()
 
     def test_a_loop_over_a_dict_that_changes_goes_on_with_a_warning(self) -> None:
         entries = self.m.dict(a=1, b=2)
