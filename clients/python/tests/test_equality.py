@@ -18,7 +18,6 @@ from .equals import TRIPLES, USUAL, Job, Order, Picky, Thing, Unique
 from .host import HOST, KEY, PACKAGES
 from .marks import also_on, needs
 
-MARKS = [also_on("all")]
 # The arguments of each operation that compares, for the value to look for and one that is not stored.
 Arguments = Callable[[Any, Any], tuple[Any, ...]]
 CALLS: dict[str, dict[str, Arguments]] = {
@@ -83,10 +82,12 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
                             expected = await self.outcome(self.m, kind, stored, op, arguments(stored, other))
                         self.assertEqual(expected, await self.outcome(m, kind, stored, op, arguments(equal, other)))
 
+    @also_on("all")
     async def test_every_operation_takes_an_equal_value_for_the_stored_one(self) -> None:
         for m in self.m, self.aio:
             await self.compare_all(m, *TRIPLES[0])
 
+    @also_on("all")
     async def test_every_kind_of_equality_counts(self) -> None:
         for m in self.m, self.aio:
             for stored, equal, other in TRIPLES:
