@@ -11,7 +11,7 @@ from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Seq
 from .actor_names import proxy_type
 from .errors import Cancelled, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
 from .outages import tell
-from .own_equality import class_that_equals_others, name_of, unusual_class_in
+from .own_equality import class_that_equals_others, equals_only_itself, name_of, unusual_class_in
 from .values import Opener, Reference, encoded, pickled
 
 MOST_ITEMS = 100_000  # that the client reads of a list for one search
@@ -98,8 +98,9 @@ def note_stored(at: Reference, op: str, args: Args) -> None:
     place = NEW_ITEMS.get(op) if at.type == "list" else KEYS.get(at.type, {}).get(op) if op in ADDS_KEYS else None
     if place is None or at.name in holding:
         return
-    kind = class_that_equals_others(_values_at(place, args))
-    if kind is not None:
+    values = _values_at(place, args)  # items may be large, so only keys are searched at every depth
+    kind = class_that_equals_others(values) if at.type == "list" else unusual_class_in(values)
+    if kind is not None and not equals_only_itself(kind):
         if len(holding) >= MOST_HOLDING:
             holding.pop(list(holding)[0], None)
         holding[at.name] = kind

@@ -60,11 +60,15 @@ def unusual_class_in(values: Collection[Any]) -> Optional[type]:
 def class_that_equals_others(values: Collection[Any]) -> Optional[type]:
     """A class among those of these values whose instances may equal a value with other data."""
     for value in {type(each): each for each in values}.values():
-        kind: Any = type(value)
-        if kind not in PLAIN and kind.__eq__ is not object.__eq__ and not (
-                isinstance(value, _BY_NAME) or _is_known(value) or _compares_contents(value)):
-            return type(value)
+        kind = type(value)
+        if not (kind in PLAIN or equals_only_itself(kind) or isinstance(value, _BY_NAME) or _is_known(value)
+                or _compares_contents(value)):
+            return kind
     return None
+
+
+def equals_only_itself(kind: Any) -> bool:
+    return kind.__eq__ is object.__eq__
 
 
 def name_of(kind: type) -> str:
@@ -78,7 +82,7 @@ def _is_known(value: Any) -> bool:
     if kind is datetime.time:
         return not value.fold and value.tzinfo is None
     if isinstance(value, enum.Enum):  # the pickle of an IntEnum does not say that it is an int
-        return kind.__eq__ is object.__eq__
+        return equals_only_itself(kind)
     return name_of(kind) in _KNOWN or hasattr(kind, "_holdfast_reference")
 
 

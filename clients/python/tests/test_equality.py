@@ -14,7 +14,7 @@ import holdfast
 from holdfast import aio, comparisons, own_equality
 from holdfast.values import encoded
 
-from .equals import TRIPLES, USUAL, Job, Order, Picky, Thing, Unique
+from .equals import TRIPLES, USUAL, Job, Level, Order, Picky, Thing, Unique
 from .host import HOST, KEY, PACKAGES
 from .marks import also_on, needs
 
@@ -122,6 +122,9 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
                 self.assertEqual({op["name"] for op in each["operations"]
                                   if names & {parameter["name"] for parameter in op["parameters"]}},
                                  {*tested, *INNOCENT.get(each["name"], ())})
+
+    def test_a_plain_key_finds_one_with_an_equal_instance_inside(self) -> None:
+        self.assertEqual("found", self.m.dict({(Level.ONE, 2): "found"}).get((1, 2)))
 
     def test_usual_values_take_one_call(self) -> None:
         for value in USUAL:
