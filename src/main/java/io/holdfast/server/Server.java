@@ -11,7 +11,6 @@ import io.holdfast.server.settings.ClusterSettings;
 import io.holdfast.server.settings.LogLevels;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.Settings;
-import io.holdfast.server.settings.Terminal;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
 import io.vertx.core.Closeable;
@@ -23,14 +22,10 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.json.JsonObject;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -43,9 +38,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Server {
-  /** How often a host that waits for its cluster may say so. */
-  private static final long TELL_EVERY_MS = 5_000;
-  private static final long LOOK_FOR_CLASSES_MS = 200;
   /** Somebody who changes a permission waits for it; looking at a file once a second costs nothing. */
   private static final long USERS_CHECK_MS = 1_000;
 
@@ -64,6 +56,7 @@ public final class Server {
   private HostSetup setup;
   private volatile Settings settings;
   private SettingsReload reload;
+  private StartReport report;
   private Host host;
   private Host ofClients; // null unless clients have connected to the hosts of other nodes before this start
   private Listeners listeners;
@@ -107,7 +100,7 @@ public final class Server {
           ? Future.failedFuture(new Unavailable("Vert.x was closed while the host started; use another instance"))
           : step.get().mapEmpty());
     }
-    here(done).onComplete(started).onSuccess(all -> announceWithClasses());
+    here(done).onComplete(started).onSuccess(all -> report.whenReady(host, listeners));
     return started.future();
   }
 
@@ -128,6 +121,7 @@ public final class Server {
     return here(prepared).compose(complete -> OwnThreads.HOST.run(context, opening)).map(opened -> {
       setup = opened;
       settings = setup.settings;
+      report = new StartReport(context, program, setup, isStopping::get);
       reload = new SettingsReload(settings, program::readSettings, program.terminal(), vertx, this::use);
       toClose.push(() -> host == null ? setup.journal().close() : Future.succeededFuture()); // else the host has
       return opened;
@@ -177,8 +171,7 @@ public final class Server {
         .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad
             ? HostSetup.problem(settings, bad) : failure))
         .onFailure(begun::tryFail);
-    setup.cluster().ifPresent(joined -> vertx.setTimer(HostSetup.TELL_AFTER_MS,
-        timer -> tellAwaited(joined, starting, "")));
+    report.whileWaiting(starting);
     Promise<Void> outcome = Promise.promise();
     starting.onSuccess(ready -> outcome.tryComplete()).onFailure(outcome::tryFail);
     program.waitsInVain().onFailure(outcome::tryFail);
@@ -207,20 +200,6 @@ public final class Server {
     begun.complete(host);
   }
 
-  /** Says what the host waits for, until it has started. @param before what was said last */
-  private void tellAwaited(ClusterSettings joined, Future<Host> starting, String before) {
-    if (!starting.isComplete()) {
-      Optional<String> progress = Host.of(vertx).flatMap(Host::progress);
-      String now = progress.or(() -> Host.of(vertx).flatMap(Host::clusterStatus).map(joined::awaited)).orElse(before);
-      if (!now.equals(before)) {
-        program.terminal().say(now);
-        progress.ifPresent(status -> OwnThreads.HOST.run(vertx,
-            Executors.callable(() -> program.progressed(status))));
-      }
-      vertx.setTimer(TELL_EVERY_MS, timer -> tellAwaited(joined, starting, now));
-    }
-  }
-
   /** Begins the work that goes on for as long as the host runs. */
   private Future<?> keepUp() {
     setup.input.users().ifPresent(file -> {
@@ -228,39 +207,6 @@ public final class Server {
       toClose.push(() -> new StopSteps().run(file::stop).done());
     });
     return Future.succeededFuture();
-  }
-
-  /**
-   * Whoever restarts the hosts in turn waits for this, so a host without the classes stops the rollout. The deployment
-   * of the verticle does not wait for it, because the application may deploy its actors afterwards.
-   */
-  private void announceWithClasses() {
-    if (isStopping.get()) {
-      return;
-    } else if (host.missingClasses().isEmpty()) {
-      OwnThreads.HOST.run(context, Executors.callable(this::announce)).onFailure(context::reportException);
-    } else {
-      vertx.setTimer(LOOK_FOR_CLASSES_MS, timer -> announceWithClasses());
-    }
-  }
-
-  private void announce() {
-    Terminal terminal = program.terminal();
-    if (setup.key.made()) {
-      terminal.say("generated the key for clients: " + setup.key.origin());
-    }
-    terminal.say(host.isDurable() ? "named objects are kept in " + setup.data.resolve("journal")
-        : "objects are in memory only and are lost when this host stops"
-            + (vertx.isClustered() ? ", unless it can hand them over to another" : ""));
-    JsonObject ready = new JsonObject().put("node", host.nodeId()).mergeIn(listeners.addresses())
-        .put("data", setup.data.toString())
-        .put("version", Objects.toString(Server.class.getPackage().getImplementationVersion(), "development"));
-    setup.cluster().ifPresent(joined -> ready.put("cluster", new JsonObject()
-        .put("members", host.clusterSize().get("members")).put("voters", host.clusterSize().get("voters"))));
-    program.ready(ready);
-    if (terminal.interactive()) {
-      listeners.newLink().ifPresent(link -> terminal.say("look at " + link + " (signs in once, within 10 minutes)"));
-    }
   }
 
   // ---------------------------------------------------------------- new settings
