@@ -36,6 +36,7 @@ class FirstPathIT {
   @TempDir
   Path work;
   private int ports;
+  private List<String> logged;
 
   static String twoNodesOfTheReadme() throws IOException {
     return read("README.md").split("\n## Share your own class\n")[1].split("\n## ")[0];
@@ -60,10 +61,10 @@ class FirstPathIT {
     Path example = Path.of("examples/two-nodes");
     Files.createDirectories(checkout.resolve(example));
     for (Path file : Directories.walk(example).filter(each -> each.toString().matches(".*\\.(java|py)")).toList()) {
-      Files.writeString(checkout.resolve(file), atFreePorts(Files.readString(file).replace("\"expect\": 1}", """
-          "expect": 1}, "bridge": "127.0.0.1:7870", "python": "off", "http": {"address": "off"}""")));
+      Files.writeString(checkout.resolve(file), atFreePorts(Files.readString(file)));
     }
     assertThat(follow(checkout, twoNodesOfTheReadme())).isEqualTo(4);
+    assertThat(logged).noneMatch(line -> line.matches(".* (WARN|ERROR) +i\\.h\\..*|WARNING: Hazelcast.*"));
   }
 
   @Test
@@ -116,6 +117,7 @@ class FirstPathIT {
       }
       shell.type("echo done");
       assertThat(shell.awaitLine("")).isEqualTo("done");
+      logged = shell.kill().ended().err();
     }
     return compared;
   }
