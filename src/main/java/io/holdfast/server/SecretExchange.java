@@ -32,6 +32,7 @@ final class SecretExchange {
   private final ClusterManager manager;
   private final String clusterName;
   private List<MessageConsumer<?>> consumers = List.of();
+  private boolean isClosed;
 
   SecretExchange(Context context, String clusterName) {
     this.context = (ContextInternal) context;
@@ -60,6 +61,9 @@ final class SecretExchange {
         .onFailure(stopped -> question.fail(0, "this host is not starting")));
     consumers = List.of(own);
     return own.completion().compose(registered -> {
+      if (isClosed) {
+        return Future.succeededFuture();
+      }
       MessageConsumer<?> listed = bus.consumer(roll(), nothing -> { });
       consumers = List.of(listed, own);
       return listed.completion();
@@ -100,6 +104,7 @@ final class SecretExchange {
   }
 
   Future<?> close() {
+    isClosed = true;
     return Future.join(consumers.stream().map(MessageConsumer::unregister).toList());
   }
 }

@@ -44,6 +44,7 @@ final class VoterStart {
   private Future<?> startOver;
   private VoterDirectory directory; // null unless it is open
   private Optional<String> stored = Optional.empty();
+  private boolean isBound; // to the stored secret, by the objects beside it
   private Standing own;
   private Future<?> storing = Future.succeededFuture();
   private int polls;
@@ -74,7 +75,7 @@ final class VoterStart {
         .compose(chosen -> closeDirectory());
   }
 
-  /** Returns true if the directory has a secret that it must keep. */
+  /** Returns true if the directory has a secret and a key that it must keep. */
   private boolean openDirectory() throws IOException {
     ServeInput.read(settings, terminal); // a wrong setting must not wait for the other voters
     if (VoterForm.choosesAddress(settings)) {
@@ -89,7 +90,8 @@ final class VoterStart {
     stored = directory.secret();
     own = new Standing(exchange.node(), expected() > 0 && !settings.flag(Setting.IN_MEMORY), directory.log(),
         directory.hasOwnKey(), null, null);
-    return stored.isPresent() && directory.hasObjects();
+    isBound = stored.isPresent() && directory.hasObjects();
+    return isBound && directory.hasOwnKey();
   }
 
   private int expected() {
@@ -99,20 +101,22 @@ final class VoterStart {
   // ---------------------------------------------------------------- the secret
 
   private Future<Void> agree(boolean isSettled) {
-    if (isSettled) {
-      settle(stored.get(), own.log(), () -> directory.keep(stored.get()));
-    }
-    return exchange.open(this::answer).compose(listed -> {
-      if (!isSettled) {
+    startOver.onComplete(over -> agreed.tryFail(new Unavailable("Vert.x was closed while the host started")));
+    exchange.open(this::answer).onFailure(agreed::tryFail).onSuccess(listed -> {
+      if (isSettled && !startOver.isComplete()) {
+        settle(stored.get(), own.log(), () -> directory.keep(stored.get()));
+      } else {
         poll();
       }
-      return agreed.future();
     });
+    return agreed.future();
   }
 
   /** Nobody hears of a secret before it is on the disk, or hears that there is none while it is being written. */
   private Future<Standing> answer(String asker) {
-    askers.add(asker);
+    if (!own.hasSecret()) {
+      askers.add(asker);
+    }
     return storing.map(done -> standing());
   }
 
@@ -122,23 +126,32 @@ final class VoterStart {
   }
 
   private void poll() {
-    if (startOver.isComplete()) {
-      agreed.tryFail(new Unavailable("Vert.x was closed while the host started; use another instance"));
-    } else if (!own.hasSecret() || !standing().hasLog()) {
+    if (isPolling()) {
       askers.clear();
       exchange.poll(standing()).onSuccess(this::decide)
           .onFailure(why -> say("waiting for the cluster manager, which does not list the other hosts: " + why, true))
-          .eventually(() -> storing).onComplete(done -> context.owner().setTimer(POLL_MS, timer -> poll()));
+          .eventually(() -> storing).onComplete(done -> pollLater());
     }
+  }
+
+  private void pollLater() {
+    if (isPolling()) {
+      context.owner().setTimer(POLL_MS, timer -> poll());
+    }
+  }
+
+  /** A secret is not final until a log has begun with it. */
+  private boolean isPolling() {
+    return !startOver.isComplete() && !agreed.future().failed() && !(own.hasSecret() && standing().hasLog());
   }
 
   private void decide(SecretPoll poll) {
     boolean hasSearched = ++polls > POLLS_TO_SEARCH;
-    Optional<Standing> offer = poll.offer(stored);
-    if (startOver.isComplete() || agreed.future().failed()) {
+    Optional<Standing> offer = poll.offer(stored).filter(other -> !isBound || other.secret().equals(stored.get()));
+    if (!isPolling()) {
       return;
     } else if (own.hasSecret()) {
-      if (poll.isOutvoted() && !standing().hasLog()) {
+      if (poll.isOutvoted()) {
         outvoted.tryFail(new Denied("other voters have begun the cluster while this host was cut off from them; start "
             + "it again, and it joins them"));
       }
@@ -162,7 +175,7 @@ final class VoterStart {
     storing = blocking(keep).<Void>map(key -> {
       own = own.inCluster(log).with(secret, directory.isKeyGiven() ? null : key.asGiven());
       return null;
-    }).andThen(agreed);
+    }).onSuccess(agreed::tryComplete).onFailure(agreed::tryFail);
   }
 
   private void say(String line, boolean needsOperator) {

@@ -13,6 +13,7 @@ import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.SmallDisk;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.overview.Finding;
 import io.vertx.core.DeploymentOptions;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Voters that were told only their directories and their number. A node has the name of its directory. */
 @Tag("lane:faults") @Tag("server")
@@ -164,9 +167,6 @@ class VoterTest {
     assertThat(List.of(count("a"), count("b"))).containsExactly(3L, 2L);
     assertThat(secrets).doesNotHaveDuplicates()
         .containsExactly(stored("a", "cluster-secret"), stored("b", "cluster-secret"));
-
-    stop("b");
-    until("the end of the warning", () -> !health(http).containsKey("warning"));
   }
 
   private static JsonObject health(String address) throws IOException {
@@ -204,6 +204,12 @@ class VoterTest {
     assertThat(count("new")).isEqualTo(++hits);
     assertShareSecretAndKey(List.of("a", "new"));
 
+    stop("a", "b");
+    Files.delete(directory.resolve("a/authkey"));
+    Files.delete(directory.resolve("b/cluster-secret"));
+    await(Future.all(start("a", 3), start("b", 3)));
+    assertShareSecretAndKey(List.of("new", "a", "b"));
+
     await(start("memory", 3, JsonObject.of("inMemory", true)));
     assertThat(count("memory")).isEqualTo(++hits);
   }
@@ -217,6 +223,68 @@ class VoterTest {
     await(Future.all(nodes.keySet().stream().map(name -> nodes.get(name).deployVerticle(voter(name, 1))).toList()));
     assertThat(List.of(count("a"), count("b"))).containsExactly(1L, 2L);
     assertShareSecretAndKey(List.of("a", "b"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @ReleaseTest
+  @StartsCluster
+  void warningOfAnotherClusterLastsWhileThatRuns(boolean haveOneSecret) throws IOException {
+    DeploymentOptions options = new DeploymentOptions().setConfig(JsonObject.of("cluster",
+        JsonObject.of("secretFile", haveOneSecret ? given("secret").toString() : null)));
+    await(Future.all(Stream.of("a", "b").map(name -> join(name, name).deployVerticle(voter(name, 1), options))
+        .toList()));
+    cluster.merge();
+    until("both say it", () -> host("a").otherCluster().isPresent() && host("b").otherCluster().isPresent());
+    assertThat(List.of(count("a"), count("b"))).containsExactly(1L, 1L);
+    stop("b");
+    until("the end of the warning", () -> host("a").otherCluster().isEmpty());
+  }
+
+  @Test
+  @ReleaseTest
+  @StartsCluster
+  void secretWithoutLogGivesWayToTheClusterThatHasBegun() throws IOException {
+    JsonObject withKey = JsonObject.of("authkeyFile", given("key").toString());
+    final Future<?> early = start("a", 2, withKey);
+    failureOf(start("b", 2)); // it lacks the key, so the first stays alone with what it has drawn
+    await(join("c", "apart").deployVerticle(voter("c", 1), new DeploymentOptions().setConfig(withKey)));
+    assertThat(count("c")).isEqualTo(1);
+    assertThat(stored("a", "cluster-secret")).isNotEqualTo(stored("c", "cluster-secret"));
+
+    cluster.merge();
+    assertThat(failureOf(early)).hasMessageContaining("start it again");
+    await(nodes.get("a").deployVerticle(voter("a", 2), new DeploymentOptions().setConfig(withKey)));
+    assertThat(count("a")).isEqualTo(2);
+  }
+
+  @Test
+  @ReleaseTest
+  @StartsCluster
+  void voterThatHasHeardOfALogNeverBeginsAnother() {
+    Standing slowToStart = new Standing("", true, "x", true, "1".repeat(64), GIVEN.getBytes());
+    await(new SecretExchange(join("a").getOrCreateContext(), "holdfast")
+        .open(asker -> Future.succeededFuture(slowToStart)));
+    Future<?> joining = start("b", 1);
+    awaitLogged("waiting for a voter that has the log");
+    await(plain.timer(3_000), "the time in which it would have begun a log");
+    assertThat(joining.isComplete()).isFalse();
+  }
+
+  @Test
+  @ReleaseTest
+  @StartsCluster
+  void secretThatCannotBeStoredIsNotUsed() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(directory.resolve("a"), 1)) {
+      Future<?> first = start("a", 2);
+      until("it asks the others", () -> cluster.hasConsumer("holdfast.secret.holdfast"));
+      assertThatThrownBy(() -> Files.write(disk.path().resolve("filler"), new byte[2 << 20]))
+          .isInstanceOf(IOException.class);
+      start("b", 2);
+      assertThat(failureOf(first)).hasMessageContaining("cannot be stored there").hasMessageContaining("make room");
+      assertThat(directory.resolve("a/cluster-secret")).doesNotExist();
+      assertThat(directory.resolve("b/cluster-secret")).doesNotExist();
+    }
   }
 
   @Test

@@ -271,7 +271,9 @@ final class Peers {
     if (!mayBeThere(node) || link.isGuest(node) && said.speaksAsVoter()) {
       return said;
     } else if (said.hasLog() && refusal(said.cluster()).isPresent()) {
-      foreign.put(node, said.address());
+      if (log != null) { // a guest has a warning of its own
+        foreign.put(node, said.address());
+      }
       return said;
     } else if (log != null && said.written() > Protocol.OWN.latest()) {
       refusal = "version " + said.version() + " has written the objects of this cluster, and this version, "
