@@ -36,8 +36,13 @@ public final class LocalManagers implements AutoCloseable {
 
   /** The same for a node that sees only those of its side until the {@link #merge}. */
   public Vertx join(String nodeId, String side) {
+    return join(nodeId, side, "127.0.0.1");
+  }
+
+  /** The same for a node that tells the others this host of its event bus. */
+  public Vertx join(String nodeId, String side, String publicHost) {
     VertxOptions options = new VertxOptions();
-    options.getEventBusOptions().setHost("127.0.0.1");
+    options.getEventBusOptions().setHost("127.0.0.1").setClusterPublicHost(publicHost);
     Vertx vertx = await(Vertx.builder().with(options).withClusterManager(new Manager(nodeId, side)).buildClustered());
     instances.add(0, vertx);
     return vertx;

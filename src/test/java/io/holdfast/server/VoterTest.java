@@ -363,6 +363,9 @@ class VoterTest {
         JsonObject.of("cluster", JsonObject.of("expect", 3)))))).hasMessageStartingWith("config: cluster.expect: 3")
         .hasMessageContaining("give cluster.address, cluster.join and cluster.secretFile");
 
+    assertThat(failureOf(cluster.join("anywhere", "apart", "0.0.0.0").deployVerticle(voter("a", 1))))
+        .hasMessageContaining("it stands for every address").hasMessageContaining("as cluster.address");
+
     Vertx node = join("a");
     assertThat(failureOf(node.deployVerticle(voter("a", 10)))).hasMessageContaining("HostVerticle.voter: invalid");
     assertThat(failureOf(node.deployVerticle(voter("a", 3).bridge("7870"))))

@@ -10,6 +10,8 @@ import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
 import io.holdfast.value.SharedKeys;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,7 +42,8 @@ public final class ClusterSettings {
     }
     address = former ? new Endpoint(settings.formerClusterHost(), 0) // the file says the port
         : Endpoint.connecting(settings.text(Setting.CLUSTER), settings.source(Setting.CLUSTER));
-    String host = Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
+    String host = VoterForm.hasChosenAddress(settings) ? address.host()
+        : Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
     try {
       options = (former ? FormerHosts.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
           .setName(settings.text(Setting.CLUSTER_NAME));
@@ -89,16 +92,22 @@ public final class ClusterSettings {
 
   /** The host of the event bus, for a voter without an address. Blocks. */
   public static String hostOfBus(Settings settings, String host) {
-    try {
-      return Endpoint.requireOwn(host, VoterForm.CHOSEN_ADDRESS);
-    } catch (UsageException unusable) {
-      throw new UsageException(unusable.getMessage() + " as " + VoterForm.spelling(settings, Setting.CLUSTER));
+    String why = "it stands for every address";
+    try (ServerSocket trial = new ServerSocket()) {
+      trial.bind(new InetSocketAddress(host, 0));
+      if (!trial.getInetAddress().isAnyLocalAddress()) {
+        return trial.getInetAddress().getHostAddress();
+      }
+    } catch (IOException e) {
+      why = "this machine cannot listen there (" + e.getMessage() + ")";
     }
+    throw UsageException.unusable(VoterForm.CHOSEN_ADDRESS, host, why + "; give the address at which other nodes reach "
+        + "this machine, as " + VoterForm.spelling(settings, Setting.CLUSTER));
   }
 
   /** Whether the address is that of the log. Nobody has to guess that port, so the host needs no second one. */
   private boolean isAtLogPort() {
-    return settings.source(Setting.CLUSTER).equals(VoterForm.CHOSEN_ADDRESS) && !settings.flag(Setting.IN_MEMORY);
+    return VoterForm.hasChosenAddress(settings) && !settings.flag(Setting.IN_MEMORY);
   }
 
   private void setPort(Setting setting, IntConsumer setter) {

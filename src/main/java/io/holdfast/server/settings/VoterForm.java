@@ -57,6 +57,10 @@ public final class VoterForm {
     return settings.isOnClusteredVertx() && lacksAddress(settings);
   }
 
+  static boolean hasChosenAddress(Settings settings) {
+    return settings.source(Setting.CLUSTER).equals(CHOSEN_ADDRESS);
+  }
+
   /** Whether the host agrees on the secret with the others. */
   public static boolean agreesOnSecret(Settings settings) {
     return settings.isOnClusteredVertx() && settings.text(Setting.CLUSTER_SECRET) == null
@@ -91,7 +95,7 @@ public final class VoterForm {
    */
   static boolean derivesKey(Settings settings, int expected) {
     return settings.embedding().isPresent()
-        && (hasMethods(settings) || settings.source(Setting.CLUSTER).equals(CHOSEN_ADDRESS) || expected != 1);
+        && (hasMethods(settings) || hasChosenAddress(settings) || expected != 1);
   }
 
   /** How this user would write the setting, for advice. */
