@@ -147,6 +147,9 @@ class VoterTest {
   @Test
   @StartsCluster
   void twoClustersThatMeetSaySoAndKeepTheirObjects() throws IOException {
+    for (String name : List.of("a", "b")) { // the voters of former single hosts all have the same name
+      await(plain.deployVerticle(voter(name, 1)).compose(plain::undeploy));
+    }
     String http = ClusterOfHosts.freeAddress();
     await(Future.all(join("a", "left").deployVerticle(voter("a", 1).http(http)),
         join("b", "right").deployVerticle(voter("b", 1))));

@@ -54,7 +54,7 @@ public final class BusDiscovery {
 
   private void hear(String line) {
     isAsked |= line.isEmpty();
-    places.hear(line, core.nowMs());
+    places.hearAnnounced(line, core.nowMs());
   }
 
   /** Call this every {@value Links#TICK_MS} ms. */

@@ -6,6 +6,7 @@ import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.host.network.LinkSocket.Kind;
 import io.holdfast.host.network.Places.Listed;
 import io.holdfast.host.network.Places.Place;
+import io.holdfast.journal.single.LoneLog;
 import io.holdfast.wire.LruMap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
@@ -204,7 +205,8 @@ final class Links implements LinkSocket.SocketEvents {
   /** The address of a voter with another secret, if one is on this event bus or in {@code --join}. */
   Optional<String> otherCluster() {
     return places.all().stream()
-        .filter(place -> NodeTraits.SECRET.equals(place.difference) && place.isCurrent(nowMs.getAsLong()))
+        .filter(place -> NodeTraits.SECRET.equals(place.difference)
+            && (place.isListed() || place.isAnnounced(nowMs.getAsLong())))
         .map(place -> place.isListed() ? place.listed.address : place.address()).findFirst();
   }
 
@@ -224,6 +226,9 @@ final class Links implements LinkSocket.SocketEvents {
   private boolean isWanted(Place place) {
     if (place.isGuess) { // once its host is found, that says where it listens
       return seedsOf(place.listed).stream().anyMatch(seed -> seed.node().isEmpty());
+    }
+    if (place.voter.equals(LoneLog.FOUNDER) && place.isAnnounced(nowMs.getAsLong())) { // many clusters have this name
+      return !place.address().equals(own.listens()) && linksAt(place).allMatch(Link::needsConnection);
     }
     // A voter may have another address by now, or another name for this one.
     return !place.address().equals(own.listens()) && !place.voter.equals(own.voter())

@@ -23,7 +23,7 @@ final class Places {
   static final int MOST_HEARD = 1_000;
   private static final long FORGET_AFTER_MS = 3_600_000;
   /** A voter repeats its address on the event bus three times within this time. */
-  private static final long CURRENT_MS = 30_000;
+  private static final long ANNOUNCED_MS = 30_000;
   private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:(\\d{1,5})");
 
   /** An address to dial, and what has come of that. */
@@ -44,6 +44,7 @@ final class Places {
     String difference;
     long startedMs;
     private long heardMs;
+    private long announcedUntilMs = Long.MIN_VALUE;
 
     private Place(String host, int port) {
       this.host = host;
@@ -59,9 +60,9 @@ final class Places {
       return address() + " " + voter;
     }
 
-    /** Whether this node has more reason to look here than a memory. */
-    boolean isCurrent(long nowMs) {
-      return isListed() || nowMs - heardMs < CURRENT_MS;
+    /** Whether a voter on this event bus has lately said that it listens here. */
+    boolean isAnnounced(long nowMs) {
+      return nowMs < announcedUntilMs;
     }
 
     boolean isListed() {
@@ -129,7 +130,7 @@ final class Places {
   /** A voter listens there, or did so. @param line host:port, a space, and the name of the voter */
   void hear(String line, long nowMs) {
     int space = line.indexOf(' ');
-    parse(line.substring(0, Math.max(0, space))).ifPresent(heard -> {
+    placeIn(line).ifPresent(heard -> {
       Place place = places.computeIfAbsent(heard.address(), first -> heard);
       place.isGuess = false;
       place.voter = line.substring(space + 1);
@@ -139,6 +140,17 @@ final class Places {
       places.values().stream().filter(place -> !place.isListed()).min(Comparator.comparingLong(place -> place.heardMs))
           .ifPresent(this::forget);
     }
+  }
+
+  /** As {@link #hear}, from the voter itself on the event bus. */
+  void hearAnnounced(String line, long nowMs) {
+    hear(line, nowMs);
+    placeIn(line).map(heard -> places.get(heard.address()))
+        .ifPresent(place -> place.announcedUntilMs = nowMs + ANNOUNCED_MS);
+  }
+
+  private static Optional<Place> placeIn(String line) {
+    return parse(line.substring(0, Math.max(0, line.indexOf(' '))));
   }
 
   void forget(Place place) {
