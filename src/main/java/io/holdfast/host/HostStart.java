@@ -88,7 +88,7 @@ final class HostStart {
 
   static void warnOfSharingNothing() {
     log.warn("this host shares nothing with the other nodes of its Vert.x cluster, because it has a journal of its "
-        + "own: each node has its own locks and objects. To share them, deploy a HostVerticle with cluster.address on "
+        + "own: each node has its own locks and objects. To share them, deploy HostVerticle.voter(data, voters) on "
         + "each node (see docs/verticles.md)");
   }
 
