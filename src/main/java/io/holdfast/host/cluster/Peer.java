@@ -102,9 +102,11 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return !cluster.isEmpty();
   }
 
-  /** Whether it says anything that only a node with a log can say. */
-  boolean speaksAsVoter() {
-    return canVote() || hasLog() || hasVoted || written != 0 || consents;
+  /** The same without all that only a node with the cluster's secret may say. */
+  Peer asGuest() {
+    return new Peer(objects, "", "", 0, "", false, 0, address, version, protocol, 0, owner, "", false, false, false,
+        HostClasses.UNKNOWN, new Share(share.layout(), false, true, false, false, share.follows(), List.of()),
+        Optional.empty(), Map.of(), phase, StopStage.NONE, List.of());
   }
 
   /** Whether it votes, or may be given a partition. */

@@ -267,8 +267,9 @@ final class Peers {
   }
 
   /** Returns what it has said. */
-  Peer met(String node, Peer said) {
-    if (!mayBeThere(node) || link.isGuest(node) && said.speaksAsVoter()) {
+  Peer met(String node, Peer claimed) {
+    Peer said = link.isGuest(node) ? claimed.asGuest() : claimed;
+    if (!mayBeThere(node)) {
       return said;
     } else if (said.hasLog() && refusal(said.cluster()).isPresent()) {
       if (log != null) { // a guest has a warning of its own
