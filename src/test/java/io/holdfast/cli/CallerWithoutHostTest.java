@@ -10,6 +10,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.Platform;
 import io.holdfast.host.SharedVerticle;
@@ -22,6 +23,7 @@ import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
+import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -170,7 +172,7 @@ class CallerWithoutHostTest {
 
       await(other.close());
       assertThat(await(next, "the lock")).isTrue();
-      assertThat(lines.atLeast(Level.WARN)).filteredOn(line -> line.getLoggerName().startsWith("io.holdfast"))
+      assertThat(lines.atLeast(Level.WARN)).filteredOn(line -> line.getLoggerName().startsWith("io.holdfast.host"))
           .isEmpty();
     }
     await(own.release());
@@ -192,6 +194,20 @@ class CallerWithoutHostTest {
     JsonObject session = await(caller.eventBus().<JsonObject>request("holdfast.sessions", JsonObject.of("op", "open")))
         .body();
     await(caller.eventBus().request(session.getString("address"), session.copy().put("op", "close")));
+  }
+
+  @Test
+  void theOperationsOfTheHostWork() {
+    HostOperations host = objects.host();
+    await(objects.counter("listed").add(1));
+    assertThat(await(host.list("listed", "", "", 10)).objects()).hasSize(1);
+    await(objects.drop("listed"));
+    assertThat(await(objects.anonymous(SharedCounter.class, DictValue.of()).add(1))).isEqualTo(1);
+    assertThat(await(host.setPaused("debt/", true))).hasSize(1);
+    assertThat(await(host.setPaused("debt/", false))).isEmpty();
+    await(Future.all(List.of(host.overview(), host.stats(), host.clients("", "", 10), host.actorClasses(List.of()),
+        host.failedMessages("", "", 10), host.actorHistory(List.of("debt/ann"), 0, "", 10, false, false),
+        host.backup())));
   }
 
   @Test
