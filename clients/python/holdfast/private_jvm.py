@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import threading
 import time
-from typing import Any, Iterator, List, Optional, Set
+from typing import Dict, Iterator, List, NamedTuple, Optional, Set
 
 from .processes import forget, is_ending, stop_at_exit
 
@@ -34,11 +34,23 @@ def pauses() -> Iterator[float]:
         time.sleep(min(0.005, 0.0003 + waited / 20))
 
 
-def _origin(command: List[str]) -> List[Any]:
-    """All that decides which JVM this command would start now. Only hosts of the same origin share one."""
-    has_relative_path = any(os.path.exists(word) and not os.path.isabs(word) for word in command)
-    return [command, sorted(each for each in os.environ.items() if VARIABLES.match(each[0])),
-            has_relative_path and os.getcwd(), IS_WINDOWS or os.geteuid()]
+class Origin(NamedTuple):
+    """All that decides which JVM a command starts. Only hosts of the same origin share one."""
+
+    command: List[str]
+    variables: Dict[str, str]
+    directory: str  # empty unless the command has a relative path
+    user: int
+
+    @classmethod
+    def of(cls, command: List[str]) -> "Origin":
+        has_relative_path = any(os.path.exists(word) and not os.path.isabs(word) for word in command)
+        return cls(command, {name: value for name, value in os.environ.copy().items() if VARIABLES.match(name)},
+                   os.getcwd() if has_relative_path else "", os.geteuid() if hasattr(os, "geteuid") else 0)
+
+    def sets_heap(self) -> bool:
+        options = [value for name, value in self.variables.items() if name.endswith(("_OPTS", "_OPTIONS"))]
+        return any(map(HEAP_OPTIONS.search, self.command + options))
 
 
 class Jvm:
@@ -46,7 +58,7 @@ class Jvm:
 
     def __init__(self, command: List[str], directory: pathlib.Path, key: bytes) -> None:
         """Starts it with its first host."""
-        self.origin = _origin(command)
+        self.origin = Origin.of(command)
         self.hosts: Set[pathlib.Path] = {directory}
         self.is_shared: Optional[bool] = None  # whether it follows requests; known when the first host is ready
         self.is_sound = True  # until it has left a request unanswered
@@ -70,10 +82,10 @@ class Jvm:
             raise
         stop_at_exit(self.end)
 
-    def takes_host(self, origin: List[Any]) -> bool:
+    def takes_host(self, origin: Origin) -> bool:
         """A heap size that the user has chosen is meant for one host."""
         return bool(self.is_shared and self.is_sound and self.origin == origin and self.process.poll() is None
-                    and not (self.hosts and HEAP_OPTIONS.search(repr(origin))))
+                    and not (self.hosts and origin.sets_heap()))
 
     def start_host(self, directory: pathlib.Path, key: bytes) -> None:
         self.hosts.add(directory)
@@ -134,7 +146,7 @@ class Jvm:
             self._request(do="fork")
 
     def leave_to_parent(self) -> None:
-        """In a forked child. A JVM that follows no requests cannot wait for the child, which so keeps its pipe."""
+        """In a forked child. A JVM that follows no requests waits for the child only if that keeps its pipe."""
         if self.is_shared is not False:
             self._let_go()
         if hasattr(self, "process"):
@@ -143,7 +155,7 @@ class Jvm:
 
 def running_jvm(command: List[str]) -> Optional[Jvm]:
     """The JVM that takes another host of this command. Ends those that are idle and of no use."""
-    origin = _origin(command)
+    origin = Origin.of(command)
     for jvm in _jvms[:]:
         if jvm.takes_host(origin):
             return jvm

@@ -245,7 +245,7 @@ class HouseRulesTest {
         .isSubsetOf("DurableFiles", "WorkDirectory", "Rehearsal",
             "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", "EndMark", // the log has rules of its own
             "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", "FlushLog", // caches
-            "ForcedExit", // standard error
+            "ForcedExit", "PrivateHost", // standard error, and what stands for standard output
             "JournalDownload", "ExportRuns", "JournalCut", "ClusterDirectories", "WorkerCommand"); // in a WorkDirectory
   }
 }

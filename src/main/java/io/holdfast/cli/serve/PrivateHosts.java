@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -87,8 +88,8 @@ final class PrivateHosts {
       readRequests();
       awaitHeirs();
       hosts.values().forEach(PrivateHost::removeFiles);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (InterruptedException | ExecutionException e) {
+      terminal.say("stops waiting for the program's child processes: " + e);
     } finally { // also if the heap is full
       halt.run();
       hosts.values().forEach(PrivateHost::stop); // only in tests does the JVM still run
@@ -117,13 +118,16 @@ final class PrivateHosts {
   }
 
   /** Waits for as long as forked children of the program use the hosts that they have inherited. */
-  private void awaitHeirs() throws InterruptedException {
+  private void awaitHeirs() throws InterruptedException, ExecutionException {
     long unusedMs = 0;
     while (unusedMs < lifetimes.orphaned.toMillis() && hosts.values().stream().anyMatch(PrivateHost::isInherited)) {
-      Thread.sleep(POLL_MS);
-      unusedMs = hosts.values().stream().anyMatch(host -> host.isInherited() && host.hasClients()) ? 0
-          : unusedMs + POLL_MS;
+      boolean isUsed = control.schedule(this::hasHeirs, POLL_MS, TimeUnit.MILLISECONDS).get();
+      unusedMs = isUsed ? 0 : unusedMs + POLL_MS;
     }
+  }
+
+  private boolean hasHeirs() {
+    return hosts.values().stream().anyMatch(host -> host.isInherited() && host.hasClients());
   }
 
   private void start(Path directory, String key) {
