@@ -32,6 +32,8 @@ final class VoterStart {
   private static final long POLL_MS = 250;
   /** Another node may be about to deploy a voter that has a secret. */
   private static final int POLLS_TO_SEARCH = 8;
+  /** Voters never start at the same moment, so a short wait is no news. */
+  private static final int QUIET_POLLS = 28;
 
   private final Context context;
   private final Settings settings;
@@ -160,7 +162,7 @@ final class VoterStart {
     } else if (poll.letsDraw(expected()) && (hasSearched || poll.isOfAllNodes()) && hasAskedAllAskers(poll)) {
       String secret = stored.orElseGet(newSecret);
       settle(secret, own.log(), () -> directory.keep(secret));
-    } else if (hasSearched) {
+    } else if (polls > QUIET_POLLS) {
       Optional<String> obstacle = poll.obstacle(VoterForm.spelling(settings, Setting.CLUSTER_SECRET));
       say(obstacle.map("this host cannot start yet: "::concat).orElse(poll.awaited(expected())), obstacle.isPresent());
     }

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The other nodes that run Holdfast. {@link Membership} finds a node; then each tells the other about itself. It stays
@@ -285,7 +286,7 @@ final class Peers {
     if (isNew) {
       those(earlier -> earlier.address().equals(said.address())).stream() // the host was started again
           .filter(earlier -> link.isGuest(earlier) == link.isGuest(node)).forEach(this::left);
-      logger.info("the host at {} is in the cluster", said.address());
+      logger.atLevel(levelOfNews(node)).log("the host at {} is in the cluster", said.address());
     }
     nodes.put(node, said);
     if (isNew) { // a program may start another host on the same Vert.x
@@ -309,11 +310,16 @@ final class Peers {
     }
   }
 
+  /** A start meets all hosts, and its READY line counts them. A caller without a host is only a client. */
+  private Level levelOfNews(String node) {
+    return own.get().hasStarted() && !isGuest() && !link.isGuest(node) ? Level.INFO : Level.DEBUG;
+  }
+
   private void left(String node) {
     Peer gone = nodes.remove(node);
     silentLooks.remove(node);
     if (gone != null) {
-      logger.info("the host at {} has left the cluster", gone.address());
+      logger.atLevel(levelOfNews(node)).log("the host at {} has left the cluster", gone.address());
       if (gone.canVote()) {
         away.put(gone.voter(), gone);
       }
