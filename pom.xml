@@ -237,14 +237,12 @@
       <artifactId>spring-boot-autoconfigure</artifactId>
       <version>${boot3.version}</version>
       <scope>provided</scope>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
       <version>${boot3.version}</version>
       <scope>provided</scope>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <!-- Boot 4 has its health classes here -->
@@ -252,7 +250,6 @@
       <artifactId>spring-boot-health</artifactId>
       <version>${boot4.version}</version>
       <scope>provided</scope>
-      <optional>true</optional>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

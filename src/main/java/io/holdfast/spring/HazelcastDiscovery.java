@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.InvalidConfigurationException;
 import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.server.settings.Setting;
+import io.holdfast.system.LogBackend;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.spi.cluster.hazelcast.ConfigUtil;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
@@ -26,6 +27,7 @@ final class HazelcastDiscovery {
   }
 
   static ClusterManager manager(HoldfastProperties properties, ResourceLoader resources) {
+    LogBackend.quieten("com.hazelcast"); // the host itself says who comes and goes
     return new HazelcastClusterManager(config(properties, resources));
   }
 

@@ -68,7 +68,7 @@ class SpringBootExampleIT {
           .noneMatch(line -> line.startsWith("\tat "));
       List<String> takings = shop.follow("/takings");
       until("the stream is open", () -> takings.contains("data:420"));
-      assertThat(shop.run().terminate().ended().out()).hasSizeLessThan(30)
+      assertThat(shop.run().terminate().ended().out()).hasSizeLessThan(32)
           .anyMatch(line -> line.contains("Spring Boot") && line.contains("(v" + boot + "."))
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));

@@ -64,7 +64,7 @@ class SpringHostTest {
     final List<String> lines = new CopyOnWriteArrayList<>();
     final SharedObjects objects;
 
-    public Audit(SharedObjects objects) {
+    Audit(SharedObjects objects) {
       this.objects = objects;
     }
 

@@ -26,20 +26,26 @@ final class ContainerBeans {
   /** No field has such a path. */
   private static final String BY_NAME = "bean:";
 
+  /** Spring itself counts as a bean, also where nobody has named the beans. Its event publisher is the context. */
+  private static final Set<String> OF_SPRING = Set.of("org.springframework.context.support.AbstractApplicationContext",
+      "org.springframework.beans.factory.support.AbstractBeanFactory",
+      "org.springframework.beans.factory.support.DefaultListableBeanFactory$DependencyObjectProvider",
+      "org.springframework.core.env.AbstractEnvironment");
+
   private final Map<String, Object> byName;
   private final Map<Object, String> names = new IdentityHashMap<>();
-  private final DictValue state; // null for a new object
+  private final DictValue state; // null unless the factory has supplied a bean, and a state is being restored
   private final Set<String> storedPaths = new HashSet<>(); // by which the state refers to what the factory supplies
 
   ContainerBeans(Map<String, Object> byName, Object root, DictValue state) {
     this.byName = byName;
-    this.state = byName.isEmpty() ? null : state;
+    this.state = state;
     byName.forEach((name, bean) -> {
       if (bean != root && !(bean instanceof Enum) && JdkScalars.of(bean.getClass()) == null) {
         names.putIfAbsent(bean, name);
       }
     });
-    collectPaths(this.state);
+    collectPaths(state);
   }
 
   private void collectPaths(Value stored) {
@@ -53,8 +59,12 @@ final class ContainerBeans {
   }
 
   boolean include(Object object) {
-    return !names.isEmpty()
-        && names.containsKey(object instanceof Optional<?> optional ? optional.orElse(null) : object);
+    Object bean = object instanceof Optional<?> optional ? optional.orElse(null) : object;
+    return bean != null && (names.containsKey(bean) || isOfSpring(bean.getClass()));
+  }
+
+  private static boolean isOfSpring(Class<?> type) {
+    return type != null && (OF_SPRING.contains(type.getName()) || isOfSpring(type.getSuperclass()));
   }
 
   /** Whether it is a collection, map or array of nothing but beans, as a container injects them. */

@@ -30,9 +30,6 @@ public final class Dependencies {
       "com.fasterxml.jackson.core.ObjectCodec", "com.fasterxml.jackson.databind.ObjectWriter", "com.google.gson.Gson",
       "org.springframework.aop.SpringProxy", "io.micrometer.core.instrument.Meter",
       "io.micrometer.core.instrument.MeterRegistry", "io.opentelemetry.api.trace.Tracer",
-      "org.springframework.context.support.AbstractApplicationContext",
-      "org.springframework.beans.factory.support.AbstractBeanFactory",
-      "org.springframework.beans.factory.support.DefaultListableBeanFactory$DependencyObjectProvider",
       "io.holdfast.client.SharedObjects", "io.holdfast.host.Host");
   private static final List<String> PACKAGES = List.of("io.holdfast.client.blocking.", "io.holdfast.types.Shared");
   /** These would match, but hold data, which must not be left out in silence. */

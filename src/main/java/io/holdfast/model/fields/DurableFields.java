@@ -90,7 +90,7 @@ public final class DurableFields {
    */
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
-    if (!layouts.choice.beans().isEmpty()) { // the state decides which of them are data
+    if (made.hasBeans) { // the state decides which of them are data
       made = new FactoryObjects(made.root.object, layouts, state);
     }
     try {

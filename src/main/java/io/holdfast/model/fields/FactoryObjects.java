@@ -43,7 +43,7 @@ final class FactoryObjects {
     final Map<String, UnstoredFields.Start> starts = new HashMap<>();
     /** Its collections of beans, each of which is a dependency until a call changes it. */
     final Map<String, Object> beanLists = new HashMap<>();
-    /** Its data in the state that is being restored. Null unless the application has beans. */
+    /** Its data in the state that is being restored. Null unless the factory has supplied a bean. */
     Value stored;
 
     Home(Object object, FieldLayout layout) {
@@ -65,6 +65,7 @@ final class FactoryObjects {
   }
 
   final Home root;
+  boolean hasBeans;
   private final FieldLayouts layouts;
   private final ContainerBeans beans;
   private final Map<Object, String> paths = new IdentityHashMap<>(); // of what is never stored
@@ -98,6 +99,7 @@ final class FactoryObjects {
 
   /** A program that stored a bean's data before it had told Holdfast of its beans must keep that data. */
   private boolean isStoredBean(Visit bean) {
+    hasBeans = true;
     Value stored = bean.parent == null ? null : beans.storedIn(bean.parent, bean.name);
     if (stored != null && !stored.equals(DictValue.of()) && !beans.include(bean.parent.object)) {
       layouts.warnings.add(UnfitField.doubt(bean.path, "holds a bean, but the state already has its data, so that is "

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /** Beans are dependencies, unless a state from before the container has their data. */
 class ContainerBeansTest {
@@ -133,6 +134,16 @@ class ContainerBeansTest {
     Run named = new Run(bean -> bean, true, state, "held");
     assertThat(named.bean.lines).isEmpty();
     assertThat(named.fields.warnings()).isEmpty();
+  }
+
+  @Test
+  void springItselfIsADependencyUnlessAStateHasItsData() {
+    Run fresh = new Run(bean -> new DefaultListableBeanFactory(), false, null);
+    assertThat(fresh.after(run -> { }).get("held")).isNull();
+
+    DictValue old = DictValue.of("held", DictValue.of("serializationId", "stored"));
+    Run next = new Run(bean -> new DefaultListableBeanFactory(), false, old);
+    assertThat(((DefaultListableBeanFactory) next.bank.held).getSerializationId()).isEqualTo("stored");
   }
 
   @Test
