@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.cluster.Role;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
@@ -57,6 +58,7 @@ class CallerBesideOtherHostsTest {
     await(Future.all(vote(a, "a", 2), ofB));
     await(counter(a).set(7));
     await(b.undeploy(ofB.result()));
+    until("the leader to step down", () -> Host.of(a).orElseThrow().role().orElseThrow() instanceof Role.Follower);
 
     Future<Long> early = counter(b).add(1);
     assertThat(log.messages()).anyMatch(line -> line.contains("It has found voters, and waits for their leader"));
