@@ -217,6 +217,7 @@ public final class Host implements Shareable {
     actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
     metrics.gauge("holdfast.pauses", "Pauses of reminders, tasks and schedules that an operator has yet to end",
         () -> actors.pauses().current().names().size());
+    ready.future().onSuccess(host -> HostStart.warnIfApartFromVoters(vertx, options, directory));
     Runnable warnOfMemory = HostStart.memoryWarning(options, directory, actors, ready.future());
     stopWatchingClasses = actors.classes().whenChanged(() -> {
       actors.classes().models().forEach(types::notePlanning);

@@ -154,8 +154,7 @@ public final class HostOptions {
     return this;
   }
 
-  @ApiStatus.Internal
-  public boolean hasChosenJournal() {
+  boolean hasChosenJournal() {
     return hasChosenJournal;
   }
 

@@ -68,12 +68,11 @@ final class OldestLeads {
   }
 
   /**
-   * A node follows the voters of its Vert.x cluster, if there are any. But a host that was told to keep its objects in
-   * memory has a cluster of its own beside them, and the nodes that find it leading stay with it.
+   * A node that only calls follows the voters of its Vert.x cluster. A host that a program has started may run actors
+   * in its memory, so it leads a cluster of its own beside them, and the nodes that find it leading stay with it.
    */
   private boolean seeksVoters() {
-    return peers.haveMetVoter()
-        || !options.hasChosenJournal() && peers.haveAskedAround() && peers.claimants().isEmpty();
+    return peers.haveMetVoter() || options.isCallsOnly() && peers.haveAskedAround() && peers.claimants().isEmpty();
   }
 
   /** This host stops, and never leads again. */

@@ -111,6 +111,8 @@ final class BusLinks {
     knocks = vertx.eventBus().consumer(HOSTS, message -> {
       if (message.body() instanceof String guest) {
         on(core, () -> knocked(guest));
+      } else if (message.replyAddress() != null) {
+        message.reply(null); // it only asks whether there are hosts
       }
     });
     return before == null ? knocks.completion() : knocks.completion().onComplete(done -> before.unregister());

@@ -38,6 +38,11 @@ public final class GuestNetwork implements Transport {
     links = new BusLinks(vertx, core, core, own, null, ClusterNetwork.MOST_BYTES, new HostEvents());
   }
 
+  /** Succeeds if a host of a cluster with a secret is on the event bus. */
+  public static Future<?> findVoters(Vertx vertx) {
+    return vertx.eventBus().request(BusLinks.HOSTS, null);
+  }
+
   public Membership members() {
     return new MembersAndHosts();
   }
