@@ -116,6 +116,34 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  void aCallerOfHostsInMemoryStaysWithThemWhenTheirLeaderStops() {
+    voterWithHits("a", "", 7);
+    Host leader = await(Host.start(cluster.join("b"), new HostOptions().setJournal(new MemoryJournal())));
+    Vertx caller = cluster.join("caller");
+    assertThat(await(counter(caller).get())).isZero();
+
+    await(leader.stop());
+    Vertx next = cluster.join("c");
+    await(Host.start(next, new HostOptions().setJournal(new MemoryJournal())));
+    await(counter(next).set(100));
+    assertThat(await(counter(caller).get())).isEqualTo(100);
+  }
+
+  @Test
+  void aCallerKeepsNoObjectInItsMemoryWhileNewVotersWaitForEachOther() {
+    Vertx a = cluster.join("a");
+    Future<String> first = vote(a, "a", 2);
+    until("it asks the others", () -> cluster.hasConsumer("holdfast.secret.holdfast"));
+    Vertx caller = cluster.join("caller");
+    Future<Long> added = counter(caller).add(5);
+
+    await(Future.all(first, vote(cluster.join("b"), "b", 2)));
+    assertThat(await(added)).isEqualTo(5);
+    await(caller.close());
+    assertThat(await(counter(a).get())).isEqualTo(5);
+  }
+
+  @Test
   void aCallerStaysWithItsClusterWhenAnotherAppearsAndItsOwnIsAway() {
     Vertx a = voterWithHits("a", "left", 7);
     voterWithHits("b", "right", 100);

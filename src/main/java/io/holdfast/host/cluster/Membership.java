@@ -44,6 +44,11 @@ public interface Membership {
   default void seekVoters(boolean isWanted) {
   }
 
+  /** Succeeds if a voter is on the event bus of a node without a secret, even one that is still starting. */
+  default Future<?> findVoters() {
+    return Future.failedFuture("this node cannot be a guest");
+  }
+
   /** Whether the node was started as a host of a cluster without a log. */
   default boolean isWithoutLog(String node) {
     return false;

@@ -4,6 +4,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.cluster.Peer.HostPhase;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -27,7 +28,9 @@ final class OldestLeads {
   private final Membership members;
   private final Peers peers;
   private Term term; // null unless this host leads
+  private Future<?> search; // for voters, before this node leads; null if none has begun since its latest term
   private boolean hasResigned;
+  private boolean hasFollowedHost; // one without a log
   private boolean mayMissClaim; // it only called at first, so its leader's last greeting may be older than the term
 
   OldestLeads(String nodeId, HostOptions options, Membership members, Peers peers) {
@@ -50,15 +53,20 @@ final class OldestLeads {
 
   /** Tells the replica what a log would. */
   void look(Replica replica) {
+    hasFollowedHost |= peers.claimants().stream().anyMatch(peers.those(Peer::objects)::contains);
     members.seekVoters(seeksVoters());
     boolean shouldLead = !hasResigned && applies() && isOldest();
-    if (shouldLead && term == null && peers.haveMet()) {
+    if (shouldLead && term == null && peers.haveMet() && !mayVotersCome()) {
+      search = null;
       term = new Term(0, List.of());
       replica.own();
     } else if (!shouldLead && term != null) { // two halves have met, or a host with a log has come
       if (!options.isCallsOnly() && !hasResigned) {
         log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are "
             + "lost");
+      } else if (peers.isGuest()) {
+        log.warn("this node has led a cluster in memory, because it started before the voters, and follows them from "
+            + "now on. The objects that it has made so far are not durable, and may be lost; start the voters first");
       }
       term.end();
       term = null;
@@ -69,10 +77,22 @@ final class OldestLeads {
 
   /**
    * A node that only calls follows the voters of its Vert.x cluster. A host that a program has started may run actors
-   * in its memory, so it leads a cluster of its own beside them, and the nodes that find it leading stay with it.
+   * in its memory, so it leads a cluster of its own beside them, and the nodes that find it leading stay with it,
+   * also while its successor is chosen.
    */
   private boolean seeksVoters() {
-    return peers.haveMetVoter() || options.isCallsOnly() && peers.haveAskedAround() && peers.claimants().isEmpty();
+    return peers.haveMetVoter()
+        || options.isCallsOnly() && !hasFollowedHost && peers.haveAskedAround() && peers.claimants().isEmpty();
+  }
+
+  /** A caller that led beside voters that are starting would keep objects in its memory that they should store. */
+  private boolean mayVotersCome() {
+    if (!seeksVoters() || members.nodes().size() == 1) {
+      return false;
+    } else if (search == null || search.succeeded()) {
+      search = members.findVoters();
+    }
+    return !search.failed();
   }
 
   /** This host stops, and never leads again. */

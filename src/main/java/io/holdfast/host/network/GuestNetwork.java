@@ -8,6 +8,7 @@ import io.holdfast.host.link.Transport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class GuestNetwork implements Transport {
+  private final Vertx vertx;
   private final Membership members;
   private final BusTransport bus;
   private final BusLinks links;
@@ -31,6 +33,7 @@ public final class GuestNetwork implements Transport {
 
   /** @param members those of the cluster manager */
   public GuestNetwork(Vertx vertx, Scheduler core, String nodeId, Membership members) {
+    this.vertx = vertx;
     this.members = members;
     bus = new BusTransport(vertx, nodeId);
     Greeting own = new Greeting(nodeId, UUID.randomUUID().toString(), members.ownAddress(), "", "", "",
@@ -41,6 +44,15 @@ public final class GuestNetwork implements Transport {
   /** Succeeds if a host of a cluster with a secret is on the event bus. */
   public static Future<?> findVoters(Vertx vertx) {
     return vertx.eventBus().request(BusLinks.HOSTS, null);
+  }
+
+  /** Lets {@link #findVoters} find a voter that has no host yet, until the consumer is unregistered. */
+  public static MessageConsumer<?> announceVoter(Vertx vertx) {
+    return vertx.eventBus().consumer(BusLinks.HOSTS, question -> {
+      if (question.replyAddress() != null) {
+        question.reply(null);
+      }
+    });
   }
 
   public Membership members() {
@@ -103,6 +115,11 @@ public final class GuestNetwork implements Transport {
     @Override
     public void seekVoters(boolean isWanted) {
       links.seek(isWanted);
+    }
+
+    @Override
+    public Future<?> findVoters() {
+      return GuestNetwork.findVoters(vertx);
     }
 
     @Override
