@@ -335,7 +335,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private CompletableFuture<? extends MessageLite> answer(VoterFrame request) throws IOException {
     switch (request.kind()) {
       case ENTRIES -> {
-        AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.body());
+        AppendEntriesRequestProto entries = committingOnlyItsOwn(AppendEntriesRequestProto.parseFrom(request.body()));
         RaftServer.Division own = addressee(entries.getServerRequest());
         candidacy.heard();
         reports.received(entries);
@@ -364,6 +364,16 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       }
       default -> throw new IOException(request.kind() + " is no request");
     }
+  }
+
+  /**
+   * Without a previous entry, Ratis commits one entry more than the request has. That may be one of a deposed leader,
+   * which the voter would then apply and never replace, so that it could not follow the log any more.
+   */
+  private static AppendEntriesRequestProto committingOnlyItsOwn(AppendEntriesRequestProto request) {
+    long last = request.getEntriesCount() - 1;
+    return request.hasPreviousLog() || request.getLeaderCommit() <= last ? request
+        : request.toBuilder().setLeaderCommit(last).build();
   }
 
   private static AppendEntriesReplyProto withReport(AppendEntriesReplyProto reply, RaftServer.Division own,
