@@ -134,6 +134,6 @@ public final class Bridge {
     return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("bridge", port()))
         .run(() -> setup.host().certificates().remove(tls))
         .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
-        .await(() -> setup.host().vertx().undeploy(deployment)).done();
+        .undeploy(setup.host().vertx(), deployment).done();
   }
 }

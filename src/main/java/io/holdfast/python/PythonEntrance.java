@@ -137,6 +137,6 @@ public final class PythonEntrance {
     return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("python", port()))
         .run(leaveShortages).run(leaveNeeds).runEach(List.of(sweeping, keeping), setup.host().vertx()::cancelTimer)
         .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
-        .await(() -> setup.host().vertx().undeploy(deployment)).done();
+        .undeploy(setup.host().vertx(), deployment).done();
   }
 }

@@ -141,7 +141,7 @@ public final class Server {
   /** Before the host starts, so that no call finds it without them. */
   private Future<?> deployActors(DeploymentOptions options) {
     return vertx.deployVerticle(setup.input.actors(), options).map(id -> {
-      toClose.push(() -> vertx.undeploy(id));
+      toClose.push(() -> new StopSteps().undeploy(vertx, id).done());
       return id;
     });
   }

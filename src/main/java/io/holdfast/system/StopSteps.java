@@ -1,6 +1,7 @@
 package io.holdfast.system;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,6 +49,11 @@ public final class StopSteps {
   /** Adds a step that stops all parts at the same time. */
   public <T> StopSteps awaitAll(Collection<T> parts, Function<T, Future<?>> step) {
     return await(() -> Future.join(parts.stream().map(part -> begin(() -> step.apply(part))).toList()));
+  }
+
+  /** Adds a step that undeploys a verticle, unless the program has, as with a loop over all deployments. */
+  public StopSteps undeploy(Vertx vertx, String id) {
+    return await(() -> vertx.deploymentIDs().contains(id) ? vertx.undeploy(id) : Future.succeededFuture());
   }
 
   /** Completes after the last step. It fails with the first failure, which has the later ones as suppressed. */
