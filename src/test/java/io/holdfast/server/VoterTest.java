@@ -10,6 +10,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
@@ -304,6 +305,30 @@ class VoterTest {
     assertShareSecretAndKey(THREE);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--hosts 3", "--hosts 4 --partitions 2"})
+  @ReleaseTest
+  @StartsCluster
+  void importedDirectoriesAgreeOnANewSecretAndKeepTheKeyThatIsCopiedThere(String shape) throws IOException {
+    await(start("old", 1));
+    assertThat(count("old")).isEqualTo(1);
+    stop("old");
+    for (String command : List.of("export --data old file", "import --data . " + shape + " file")) {
+      assertThat(CommandRun.run(directory, Map.of(), ("journal " + command).split(" ")).code()).isZero();
+    }
+    List<String> hosts = Stream.of("host-1", "host-2", "host-3", "host-4")
+        .filter(name -> Files.exists(directory.resolve(name))).toList();
+    for (String name : hosts) {
+      Files.copy(directory.resolve("old/authkey"), directory.resolve(name).resolve("authkey"));
+    }
+
+    await(Future.all(hosts.stream().map(name -> start(name, hosts.size())).toList()));
+    assertThat(count("host-3")).isEqualTo(2);
+    assertShareSecretAndKey(hosts);
+    assertThat(stored("host-1", "authkey")).isEqualTo(stored("old", "authkey"));
+    assertThat(stored("host-1", "cluster-secret")).isNotEqualTo(stored("old", "cluster-secret"));
+  }
+
   @Test
   @ReleaseTest
   @StartsCluster
@@ -345,6 +370,15 @@ class VoterTest {
     assertThat(waiting.failed()).isTrue();
     assertThat(directory.resolve("c/cluster-secret")).doesNotExist();
     assertThat(directory.resolve("d/cluster-secret")).doesNotExist();
+  }
+
+  @Test
+  void programMayUndeployAllVerticlesInAnyOrder() {
+    String host = await(plain.deployVerticle(voter("a", 1).bridge("127.0.0.1:0").python("127.0.0.1:0")));
+    List.copyOf(plain.deploymentIDs()).stream().filter(id -> !id.equals(host))
+        .forEach(id -> await(plain.undeploy(id)));
+    await(plain.undeploy(host));
+    assertThat(log.messages()).noneMatch(line -> line.contains("the stop was not clean"));
   }
 
   @Test
