@@ -1,6 +1,7 @@
 """The JVMs that serve the private hosts of this process. PrivateHosts.java describes the requests and the answers.
 
-A JVM reads requests from a pipe, and ends when that pipe does. So it ends with this process, however that happens."""
+A JVM reads requests from a pipe, and ends when that pipe does. So it ends with this process, however that happens.
+Only the children that this process has forked while a host ran keep it for longer, through that host's lifeline."""
 import contextlib
 import json
 import os
@@ -8,9 +9,10 @@ import pathlib
 import re
 import shutil
 import subprocess
+import sys
 import threading
 import time
-from typing import Dict, Iterator, List, NamedTuple, Optional, Set
+from typing import Dict, Iterator, List, NamedTuple, Optional
 
 from .processes import forget, is_ending, stop_at_exit
 
@@ -22,7 +24,6 @@ IS_WINDOWS = os.name == "nt"
 
 starting = threading.RLock()  # held until a new host is ready: only then is it known whether its JVM takes others
 _jvms: List["Jvm"] = []
-_this_thread = threading.local()
 
 
 def pauses() -> Iterator[float]:
@@ -32,6 +33,16 @@ def pauses() -> Iterator[float]:
         waited = time.monotonic() - began
         yield waited
         time.sleep(min(0.005, 0.0003 + waited / 20))
+
+
+def _open_lifeline(directory: pathlib.Path) -> Optional[int]:
+    """See Lifeline.java. None where there are no named pipes."""
+    try:
+        with contextlib.suppress(FileExistsError):  # another JVM has failed to start this host
+            os.mkfifo(directory / "lifeline", 0o600)
+        return os.open(directory / "lifeline", os.O_RDWR)
+    except (AttributeError, OSError):
+        return None
 
 
 class Origin(NamedTuple):
@@ -59,13 +70,13 @@ class Jvm:
     def __init__(self, command: List[str], directory: pathlib.Path, key: bytes) -> None:
         """Starts it with its first host."""
         self.origin = Origin.of(command)
-        self.hosts: Set[pathlib.Path] = {directory}
+        self.hosts: Dict[pathlib.Path, Optional[int]] = {}  # with their lifelines
         self.is_shared: Optional[bool] = None  # whether it follows requests; known when the first host is ready
         self.is_sound = True  # until it has left a request unanswered
         self._pid, self._first = os.getpid(), directory
-        self._has_uninherited_hosts = True
         # This process keeps both ends, so a request to a JVM that has died raises no SIGPIPE.
         self._input, self._requests = (open(end, mode, buffering=0) for end, mode in zip(os.pipe(), ("rb", "wb")))
+        self.hosts[directory] = _open_lifeline(directory)
         _jvms.append(self)
         try:
             # A pipe for the output would need a thread that reads it.
@@ -78,6 +89,7 @@ class Jvm:
                     creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
                     env=dict(os.environ, HOLDFAST_AUTHKEY=key.decode(), HOLDFAST_PRIVATE=str(directory)))
         except BaseException:
+            self._forget_host(directory)
             self._let_go()
             raise
         stop_at_exit(self.end)
@@ -88,21 +100,26 @@ class Jvm:
                     and not (self.hosts and origin.sets_heap()))
 
     def start_host(self, directory: pathlib.Path, key: bytes) -> None:
-        self.hosts.add(directory)
-        self._has_uninherited_hosts = True
+        self.hosts[directory] = _open_lifeline(directory)
         self._request(do="start", directory=str(directory), key=key.decode())
 
     def stop_host(self, directory: pathlib.Path) -> None:
         """Returns when its ports are closed. Takes no lock, because the garbage collector may call it anywhere."""
         # Windows could not remove the program's working directory, or the first host's files, while the JVM runs.
-        may_stay = self.is_shared and not is_ending() and not (IS_WINDOWS and self.hosts == {directory})
+        may_stay = self.is_shared and not is_ending() and not (IS_WINDOWS and list(self.hosts) == [directory])
         if may_stay and directory in self.hosts:
             self._request(do="stop", directory=str(directory))
             self._await_end(directory)
-        self.hosts.discard(directory)
+        self._forget_host(directory)
         if not (may_stay and self.is_sound):
             self.is_sound = False
             self.end_if_idle()
+
+    def _forget_host(self, directory: pathlib.Path) -> None:
+        lifeline = self.hosts.pop(directory, None)
+        if lifeline is not None:
+            with contextlib.suppress(OSError):  # the program has closed all its files
+                os.close(lifeline)
 
     def _await_end(self, directory: pathlib.Path) -> None:
         with contextlib.suppress(FileNotFoundError):  # somebody has cleaned up the temporary files
@@ -140,14 +157,9 @@ class Jvm:
         with contextlib.suppress(ValueError):
             _jvms.remove(self)
 
-    def announce_fork(self) -> None:
-        if self.is_shared and self.hosts and self._has_uninherited_hosts:
-            self._has_uninherited_hosts = False
-            self._request(do="fork")
-
     def leave_to_parent(self) -> None:
-        """In a forked child. A JVM that follows no requests waits for the child only if that keeps its pipe."""
-        if self.is_shared is not False:
+        """In a forked child. Without lifelines, the JVM waits for the child only if that keeps its input open."""
+        if self.is_shared is not False and None not in self.hosts.values():
             self._let_go()
         if hasattr(self, "process"):
             self.process.returncode = 0  # or Python would warn that this process has not waited for it
@@ -163,26 +175,21 @@ def running_jvm(command: List[str]) -> Optional[Jvm]:
     return None
 
 
-@contextlib.contextmanager
-def forking_worker() -> Iterator[None]:
-    """The workers of a private host end with this process, so no JVM needs to wait for them."""
-    _this_thread.forks_worker = True
-    try:
-        yield
-    finally:
-        _this_thread.forks_worker = False
-
-
 def _before_fork() -> None:
-    if not getattr(_this_thread, "forks_worker", False):
-        for jvm in _jvms[:]:
-            jvm.announce_fork()
+    """A program that forks by itself may call os.wait(), which would take an idle JVM for one of its children."""
+    caller = sys._getframe().f_back
+    is_by_multiprocessing = caller is not None and caller.f_globals.get("__name__") == "multiprocessing.popen_fork"
+    if not is_by_multiprocessing and starting.acquire(blocking=False):
+        try:
+            for jvm in _jvms[:]:
+                jvm.end_if_idle()
+        finally:
+            starting.release()
 
 
 def _in_child() -> None:
     global starting
     starting = threading.RLock()
-    _this_thread.forks_worker = False
     for jvm in _jvms[:]:
         jvm.leave_to_parent()
 

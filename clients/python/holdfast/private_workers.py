@@ -9,7 +9,6 @@ import threading
 from multiprocessing import connection, process, util
 from typing import Any, Callable, Dict, List, Set
 
-from .private_jvm import forking_worker
 from .private_users import count_this_process_out
 from .proxy import proxy_types
 
@@ -35,8 +34,7 @@ def start_objects(context: Any, at: str, key: bytes, attached: Any, office: Any,
 
 def _started(context: Any, name: str, target: Callable[..., None], *arguments: Any) -> Any:
     started = context.Process(target=target, args=arguments, name=name, daemon=True)
-    with forking_worker():
-        started.start()
+    started.start()
     return started
 
 

@@ -1,6 +1,5 @@
 package io.holdfast.cli.serve;
 
-import io.holdfast.host.Host;
 import io.holdfast.server.HostProgram;
 import io.holdfast.server.HostSetup;
 import io.holdfast.server.HostVerticle;
@@ -44,8 +43,6 @@ final class PrivateHost implements HostProgram {
   private final BiFunction<Terminal, Path, Settings> settings;
   private final LogLevels logLevels = new LogLevels();
   private final Promise<Void> stopRequested = Promise.promise();
-  private volatile Host host; // null until it starts
-  private volatile boolean isInherited;
 
   PrivateHost(Path directory, String key, Terminal process, BiFunction<Terminal, Path, Settings> settings) {
     this.directory = directory;
@@ -97,23 +94,9 @@ final class PrivateHost implements HostProgram {
     append(SAID, "ENDED");
   }
 
-  /** The program has forked, so another process may have proxies of this host. */
-  void inherit() {
-    isInherited = true;
-  }
-
-  boolean isInherited() {
-    return isInherited;
-  }
-
-  /** Workers, whose sessions have no lease, do not count: they only serve the others. */
-  boolean hasClients() {
-    return host != null && host.sessions().attachedHere().anyMatch(session -> session.leaseMs() > 0);
-  }
-
   /** For a program that was killed, and so has left its directory behind. Blocks. */
   void removeFiles() {
-    for (String name : List.of(SETTINGS, SAID, LOG, "")) {
+    for (String name : List.of(SETTINGS, SAID, LOG, Lifeline.FILE, "")) {
       try {
         Files.deleteIfExists(directory.resolve(name));
       } catch (IOException inUse) {
@@ -145,11 +128,6 @@ final class PrivateHost implements HostProgram {
   @Override
   public void apply(Settings now) {
     logLevels.apply(now.texts(Setting.LOG_LEVELS));
-  }
-
-  @Override
-  public void starting(Host starting) {
-    host = starting;
   }
 
   @Override

@@ -11,10 +11,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,36 +29,28 @@ import java.util.function.BiFunction;
  *
  * <ul>
  *   <li>{@code {"do": "start", "directory": …, "key": …}} starts another host with the same options;
- *   <li>{@code {"do": "stop", "directory": …}} stops a host;
- *   <li>{@code {"do": "fork"}} says that a child process inherits the hosts that run now.
+ *   <li>{@code {"do": "stop", "directory": …}} stops a host.
  * </ul>
  *
  * <p>A host answers in the file {@code said} of its directory, with a line {@code READY …} and a line {@code ENDED}.
  * So the program needs no thread that reads answers, and a stop never waits for another host's start.
+ *
+ * <p>The input ends with the program. The JVM then ends with the last {@link Lifeline} of a host that still runs.
  */
 final class PrivateHosts {
   static final String VARIABLE = "HOLDFAST_PRIVATE";
-  private static final long POLL_MS = 100;
+  /** How long the JVM stays without a host, so that a program's next manager finds it running. */
+  static final Duration IDLE = Duration.ofSeconds(30);
   private static final long LEAST_COLLECTION_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
   /** A full collection pauses the other hosts, so the next one waits this many times as long as it took. */
   private static final int COLLECTION_DELAY_FACTOR = 20;
 
-  /**
-   * How long the JVM outlasts its use.
-   *
-   * @param idle without any host. A program that starts one manager after another finds it running
-   * @param orphaned without the program, and without a client of an inherited host. A program that becomes a daemon
-   *     forks and exits before its child has connected
-   */
-  record Lifetimes(Duration idle, Duration orphaned) {
-    static final Lifetimes USUAL = new Lifetimes(Duration.ofSeconds(30), Duration.ofSeconds(5));
-  }
-
   private final Terminal terminal;
   private final BiFunction<Terminal, Path, Settings> settings;
-  private final Lifetimes lifetimes;
+  private final Duration idle;
   private final Runnable halt;
   private final Map<Path, PrivateHost> hosts = new ConcurrentHashMap<>();
+  private final Map<Path, Lifeline> lifelines = new HashMap<>(); // of the thread that reads requests
   /** Its one thread starts and stops hosts, and owns the fields below. */
   private final ScheduledThreadPoolExecutor control = new ScheduledThreadPoolExecutor(1, task -> {
     Thread thread = new Thread(task, "holdfast-private-hosts");
@@ -73,23 +65,21 @@ final class PrivateHosts {
    * @param settings reads the settings of the host with this directory
    * @param halt ends the JVM
    */
-  PrivateHosts(Terminal terminal, BiFunction<Terminal, Path, Settings> settings, Lifetimes lifetimes, Runnable halt) {
+  PrivateHosts(Terminal terminal, BiFunction<Terminal, Path, Settings> settings, Duration idle, Runnable halt) {
     this.terminal = terminal;
     this.settings = settings;
-    this.lifetimes = lifetimes;
+    this.idle = idle;
     this.halt = halt;
     control.setRemoveOnCancelPolicy(true);
   }
 
   /** Starts the first host, and follows the program's requests until it has ended. Blocks, and then halts. */
   void serve(Path first) {
-    control.execute(() -> start(first, terminal.environment().get(AuthKey.VARIABLE)));
     try {
+      requestStart(first, terminal.environment().get(AuthKey.VARIABLE));
       readRequests();
-      awaitHeirs();
+      lifelines.values().forEach(Lifeline::awaitEnd);
       hosts.values().forEach(PrivateHost::removeFiles);
-    } catch (InterruptedException | ExecutionException e) {
-      terminal.say("stops waiting for the program's child processes: " + e);
     } finally { // also if the heap is full
       halt.run();
       hosts.values().forEach(PrivateHost::stop); // only in tests does the JVM still run
@@ -109,25 +99,20 @@ final class PrivateHosts {
 
   private void follow(JsonObject request) {
     switch (request.getString("do")) {
-      case "start" -> control.execute(() -> start(Path.of(request.getString("directory")), request.getString("key")));
-      case "stop" -> control.execute(() ->
-          Optional.ofNullable(hosts.get(Path.of(request.getString("directory")))).ifPresent(PrivateHost::stop));
-      case "fork" -> hosts.values().forEach(PrivateHost::inherit);
+      case "start" -> requestStart(Path.of(request.getString("directory")), request.getString("key"));
+      case "stop" -> requestStop(Path.of(request.getString("directory")));
       default -> terminal.say("ignored a request of a newer client; update the server package");
     }
   }
 
-  /** Waits for as long as forked children of the program use the hosts that they have inherited. */
-  private void awaitHeirs() throws InterruptedException, ExecutionException {
-    long unusedMs = 0;
-    while (unusedMs < lifetimes.orphaned.toMillis() && hosts.values().stream().anyMatch(PrivateHost::isInherited)) {
-      boolean isUsed = control.schedule(this::hasHeirs, POLL_MS, TimeUnit.MILLISECONDS).get();
-      unusedMs = isUsed ? 0 : unusedMs + POLL_MS;
-    }
+  private void requestStart(Path directory, String key) {
+    lifelines.put(directory, Lifeline.in(directory));
+    control.execute(() -> start(directory, key));
   }
 
-  private boolean hasHeirs() {
-    return hosts.values().stream().anyMatch(host -> host.isInherited() && host.hasClients());
+  private void requestStop(Path directory) {
+    Optional.ofNullable(lifelines.remove(directory)).ifPresent(Lifeline::close);
+    control.execute(() -> Optional.ofNullable(hosts.get(directory)).ifPresent(PrivateHost::stop));
   }
 
   private void start(Path directory, String key) {
@@ -143,7 +128,7 @@ final class PrivateHosts {
   private void ended(Path directory, Throwable failure) {
     hosts.remove(directory).reportEnd(failure);
     if (hosts.isEmpty()) {
-      idleEnd = control.schedule(halt, lifetimes.idle.toMillis(), TimeUnit.MILLISECONDS);
+      idleEnd = control.schedule(halt, idle.toMillis(), TimeUnit.MILLISECONDS);
     }
     if (!isCollectionDue) {
       isCollectionDue = true;

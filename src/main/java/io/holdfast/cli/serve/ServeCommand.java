@@ -175,8 +175,7 @@ public final class ServeCommand implements CliCommand {
       throw new UsageException(invalid.getMessage());
     }
     if (isPrivate) {
-      new PrivateHosts(terminal, this::privateSettings, PrivateHosts.Lifetimes.USUAL, ServeCommand::halt)
-          .serve(Path.of(data));
+      new PrivateHosts(terminal, this::privateSettings, PrivateHosts.IDLE, ServeCommand::halt).serve(Path.of(data));
       return Future.succeededFuture(ExitCode.OK);
     }
     Settings settings = settings(terminal);

@@ -4,23 +4,25 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.SharedObjects;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What depends on time. {@code test_private_jvm.py} tests the rest, with real processes. */
@@ -41,7 +43,7 @@ class PrivateHostsTest {
 
   @Test
   void theJvmEndsWhenItHasBeenIdleForLongEnough() throws Exception {
-    Path first = serve(new PrivateHosts.Lifetimes(Duration.ZERO, NEVER));
+    Path first = serve(Duration.ZERO);
     Path second = directory("second", "127.0.0.1:0");
     request("start", second);
     request("stop", first);
@@ -54,7 +56,7 @@ class PrivateHostsTest {
 
   @Test
   void aHostThatCannotStartSaysWhyAndHarmsNoOther() throws Exception {
-    Path first = serve(new PrivateHosts.Lifetimes(NEVER, NEVER));
+    Path first = serve(NEVER);
     Path second = directory("second", bridgeOf(first));
     request("start", second);
     assertThat(said(second, "ENDED")).doesNotContain("READY");
@@ -65,31 +67,30 @@ class PrivateHostsTest {
   }
 
   @Test
-  void aForkedChildKeepsItsHostForAsLongAsItIsConnected() throws Exception {
-    Duration orphaned = Duration.ofMillis(200);
-    Path first = serve(new PrivateHosts.Lifetimes(NEVER, orphaned));
-    Vertx vertx = Vertx.vertx();
-    try {
-      SharedObjects child = await(SharedObjects.connect(vertx, bridgeOf(first), KEY));
-      request("fork", first);
+  @DisabledOnOs(OS.WINDOWS)
+  void aForkedChildKeepsItsHostWithoutAConnection() throws Exception {
+    serve(NEVER);
+    Path second = directory("second", "127.0.0.1:0");
+    Path lifeline = second.resolve(Lifeline.FILE);
+    assertThat(new ProcessBuilder("mkfifo", lifeline.toString()).start().waitFor()).isZero();
+    FileChannel child = FileChannel.open(lifeline, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    try (child) {
+      request("start", second);
       requests.close();
-      await(vertx.timer(orphaned.multipliedBy(3).toMillis()));
+      said(second, "READY");
       assertThat(halted.future().isComplete()).isFalse();
-      await(child.close());
-      await(halted.future());
-      assertThat(first).doesNotExist();
-    } finally {
-      await(vertx.close());
     }
+    await(halted.future());
+    assertThat(second).doesNotExist();
   }
 
-  private Path serve(PrivateHosts.Lifetimes lifetimes) throws Exception {
+  private Path serve(Duration idle) throws Exception {
     Pipe pipe = Pipe.open();
     requests = new PrintStream(Channels.newOutputStream(pipe.sink()), true);
     Terminal terminal = new Terminal(Channels.newInputStream(pipe.source()), System.out, System.err,
         Map.of(AuthKey.VARIABLE, KEY), root, false);
     PrivateHosts hosts = new PrivateHosts(terminal,
-        (own, directory) -> Settings.ofFile(directory.resolve(PrivateHost.SETTINGS), PrivateHost.SETTINGS), lifetimes,
+        (own, directory) -> Settings.ofFile(directory.resolve(PrivateHost.SETTINGS), PrivateHost.SETTINGS), idle,
         halted::tryComplete);
     Path first = directory("first", "127.0.0.1:0");
     new Thread(() -> hosts.serve(first)).start();
