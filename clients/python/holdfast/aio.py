@@ -25,7 +25,7 @@ from .aio_states import States
 from .calls import batch, guarded, idempotent, watch, within
 from .comparisons import filling_of, note_stored
 from .errors import Denied, HoldfastError
-from .keys import given_key, trimmed
+from .keys import given_key, key_for, trimmed
 from .listeners import ListenerNotice
 from .locks import WORKERS
 from .manager import Registry, check_standard_arguments
@@ -127,7 +127,7 @@ class Manager(Registry, States, _Objects):
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._shares: List[Any] = []
         self._host: Any = None  # a private one
-        self._given = b"" if address is None else given_key(authkey)
+        self._given = b"" if address is None else key_for(addresses_of(address), given_key(authkey))
         settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
                             address is None, name, in_seconds(idle))
         if address is None:

@@ -3,12 +3,13 @@ import hashlib
 import hmac
 import os
 import re
-from typing import Union
+from typing import Dict, Sequence, Tuple, Union
 
 # What the host takes for white space. That of str.strip() also has spaces that do not break a line.
 _SPACE = ("\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a"
           "\u2028\u2029\u205f\u3000")
 _SALT_LENGTH = 16
+private_keys: Dict[Tuple[str, int], bytes] = {}  # of the hosts that this process has started or inherited, by address
 
 
 def given_key(given: Union[None, bytes, str]) -> bytes:
@@ -53,6 +54,12 @@ def key_of_private_host(salt: bytes = b"") -> bytes:
     """The key of one private host, which opens no other. It begins with its salt, which is random unless given."""
     salt = salt or os.urandom(_SALT_LENGTH // 2).hex().encode()
     return salt + hmac.new(key_of_program(), salt, hashlib.sha256).hexdigest().encode()
+
+
+def key_for(addresses: Sequence[Tuple[str, int]], given: bytes) -> bytes:
+    """Up to 0.8, the program's key was that of all its private hosts, so it still stands for theirs."""
+    own = private_keys.get(addresses[0])
+    return own if own is not None and hmac.compare_digest(given, key_of_program()) else given
 
 
 def salt_of(key: bytes) -> bytes:

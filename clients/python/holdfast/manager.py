@@ -11,7 +11,7 @@ from .actor_proxies import OwnActors, proxy_class
 from .calls import guarded
 from .comparisons import filling_of, note_stored
 from .errors import BadArguments, Denied, HoldfastError, RemoteTraceback, Unavailable
-from .keys import given_key, key_of as key_of, trimmed  # programs know key_of from here
+from .keys import given_key, key_for, key_of as key_of, trimmed  # programs know key_of from here
 from .listeners import ListenerNotice
 from .locks import WORKERS, acting_barrier
 from .namesakes import actor_or_namesake, chosen_by, handler_or_namesake, run_or_namesake, share_or_namesake
@@ -222,7 +222,7 @@ class Manager(Registry, States, _Objects):
             from .private import PrivateHost
             self._host = PrivateHost(ctx, in_seconds(shutdown_timeout))
             address, authkey = self._host.bridge, self._host.key
-        given = given_key(authkey)
+        given = key_for(addresses_of(address), given_key(authkey))
         settings = Settings(addresses_of(address), trimmed(given), user, tls, in_seconds(lease), in_seconds(patience),
                             self._host is not None if instances is None else instances, self._host is not None, name,
                             in_seconds(idle))

@@ -16,11 +16,12 @@ from typing import Any, Dict, List, Optional, Tuple
 from . import private_jvm, private_workers
 from ._operations import PoolOperations
 from .errors import Unavailable
-from .keys import key_of_private_host, key_of_program as key_of_program
+from .keys import key_of_private_host, key_of_program as key_of_program, private_keys
 from .locks import WORKERS
 from .private_jvm import END_S, Jvm, pauses
 from .private_users import Users
 from .processes import forget, stop_at_exit
+from .protocol import addresses_of
 from .values import Reference
 
 START_S = 60.0
@@ -69,6 +70,7 @@ class PrivateHost:
             shutil.rmtree(self.directory, ignore_errors=True)
             raise
         self.bridge, self.python = ready["bridge"], ready["python"]
+        private_keys[addresses_of(self.bridge)[0]] = self.key
         stop_at_exit(self.stop)  # of a program that does not call shutdown()
 
     def _start(self, command: List[str], directory: pathlib.Path) -> Dict[str, str]:
@@ -172,6 +174,8 @@ class PrivateHost:
         """Ends the host and its workers. In another process than the one that started it, does nothing."""
         if self.pid != os.getpid():
             return
+        if not self.is_stopped:  # by the next time, another host may have the port
+            private_keys.pop(addresses_of(self.bridge)[0], None)
         self.is_stopped = True
         for worker in self.workers:
             worker.terminate()

@@ -316,9 +316,11 @@ def open_lines() -> List[Any]:
 
 
 def _lines_to(settings: Settings) -> List[Any]:
-    """Those of managers come first."""
+    """Those of managers come first. An earlier private host may have had the same port, but not the same salt."""
+    salt = salt_of(settings.key) if settings.private else b""
     return sorted((line for line in open_lines()
-                   if (line.settings.addresses, line.settings.user) == (settings.addresses, settings.user)),
+                   if (line.settings.addresses, line.settings.user) == (settings.addresses, settings.user)
+                   and line.settings.key.startswith(salt)),
                   key=lambda line: line.registry is None)
 
 

@@ -13,12 +13,14 @@ import sys
 import tempfile
 import textwrap
 import unittest
+import weakref
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Iterator, Tuple
 from unittest import mock
 
 import holdfast
-from holdfast import aio, private_jvm
+from holdfast import aio, keys, private_jvm
+from holdfast.private import key_of_program
 
 from .host import PYTHONPATH, real_processes, starts_hosts
 from .marks import release
@@ -88,6 +90,14 @@ class SharedTest(unittest.TestCase):
         self.assertFalse(os.path.exists(host.directory))
         self.assertEqual([1], list(self.first.find("a")))
 
+    def test_the_key_of_the_program_still_opens_its_hosts(self) -> None:
+        async def find() -> Any:
+            async with aio.Manager(self.first.address, key_of_program()) as other:
+                return await (await other.find("a")).length()
+        self.first.named("a").list([1])
+        with holdfast.Manager(self.first.address, key_of_program()) as other:
+            self.assertEqual((1, 1), (len(other.find("a")), asyncio.run(find())))
+
     def test_a_new_process_opens_the_pickled_proxies_of_each_host(self) -> None:
         with holdfast.Manager() as second:
             lists, (here, there) = [self.first.list([1]), second.list([2])], multiprocessing.Pipe()
@@ -98,6 +108,17 @@ class SharedTest(unittest.TestCase):
                 child.start()
             self.assertEqual([1, 2], here.recv())
             child.join()
+
+    def test_a_connection_to_an_earlier_host_on_the_same_port_is_not_used(self) -> None:
+        """A worker that outlives many managers has such connections."""
+        line, items = self.first._line, self.first.list([1])
+        earlier = holdfast.proxy.connected(type(line), line.settings._replace(key=keys.key_of_private_host()))
+        self.addCleanup(earlier.close)
+        pickled = pickle.dumps(items)
+        with mock.patch.object(holdfast.proxy, "lines", weakref.WeakValueDictionary(earlier=earlier)):
+            opened = pickle.loads(pickled)
+        self.addCleanup(opened._line.close)
+        self.assertEqual([1], list(opened))
 
     def test_threads_and_event_loops_share_it_too(self) -> None:
         async def in_loop() -> int:
@@ -172,13 +193,17 @@ class EndTest(unittest.TestCase):
     def program(self, ending: str) -> Iterator[Any]:
         """Runs until the program itself has ended. Afterwards its JVM must end, and leave no file."""
         text = textwrap.dedent("""
-            import os, sys, threading, holdfast
+            import contextlib, multiprocessing, os, sys, threading, holdfast
             first, second = holdfast.Manager(), holdfast.Manager()
             shared = second.list([1])
             print(first._host.process.pid, flush=True)
             """) + textwrap.dedent(ending)
+        heard, end = os.pipe()
+        for each in heard, end:
+            self.addCleanup(os.close, each)
         with real_jvms(), tempfile.TemporaryDirectory() as directory, subprocess.Popen(
-                [sys.executable, "-c", text], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                [sys.executable, "-c", text, str(heard)], pass_fds=[heard],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
                 env=dict(os.environ, PYTHONPATH=PYTHONPATH, TMPDIR=directory)) as program:
             assert program.stdout is not None
             jvm = int(program.stdout.readline())
@@ -187,25 +212,38 @@ class EndTest(unittest.TestCase):
             until(lambda: not runs(jvm), "the JVM has ended")
             self.assertEqual([], os.listdir(directory))
 
-    def test_a_child_that_does_not_use_it_does_not_keep_it_after_a_kill(self) -> None:
+    def test_only_a_child_that_has_inherited_a_running_host_keeps_it(self) -> None:
+        """One child was forked without a host, and the hosts of another have ended. A daemon has not connected yet."""
         with self.program("""
-                if os.fork() == 0:
-                    sys.stdin.read()
-                os.kill(os.getpid(), 9)"""):
-            pass
-
-    def test_a_program_that_becomes_a_daemon_keeps_its_hosts(self) -> None:
-        with self.program("""
-                if os.fork():
+                def idle():  # until the test has ended
+                    os.read(int(sys.argv[1]), 1)
                     os._exit(0)
+                os.fork() or idle()
+                first.shutdown(); second.shutdown()
+                multiprocessing.get_context("fork").Process(target=idle).start()
+                shared = holdfast.Manager().list([1])
+                if os.fork():
+                    os.kill(os.getpid(), 9)
                 for line in sys.stdin:
-                    print(shared, flush=True)""") as daemon:
-            self.assertEqual("[1]\n", daemon.communicate("now\n", LATEST_S)[0])
+                    print(shared, flush=True)
+                os._exit(0)""") as daemon:
+            daemon.stdin.write("now\n")
+            daemon.stdin.close()
+            self.assertEqual("[1]\n", daemon.stdout.readline())
+
+    def test_a_program_that_forks_by_itself_waits_only_for_its_own_children(self) -> None:
+        with self.program("""
+                first.shutdown(); second.shutdown()
+                child = os.fork() or os._exit(0)
+                assert os.wait()[0] == child
+                with contextlib.suppress(ChildProcessError):
+                    sys.exit("another child: %s" % (os.waitpid(-1, os.WNOHANG),))""") as program:
+            self.assertEqual(0, program.returncode)
 
     @release
     def test_it_ends_however_the_program_does(self) -> None:
         for ending in ("", "first.shutdown(); second.shutdown()", "first.shutdown(); second.shutdown(); os._exit(0)",
                        "threading.Thread(target=os._exit, args=(0,)).start()",
-                       "pool = first.Pool(1); os.fork() or sys.stdin.read(); os.kill(os.getpid(), 9)"):
+                       "pool = first.Pool(1); os.kill(os.getpid(), 9)"):
             with self.subTest(ending), self.program(ending):
                 pass
