@@ -10,6 +10,7 @@ from typing import Set
 
 from . import aio_private
 from .locks import WORKERS
+from .natives import class_for_isinstance
 from .paced import require_buffersize
 from .protocol import prefix_of
 from .times import Time, in_seconds
@@ -79,6 +80,11 @@ class Pool:
         self._tasks: Set["asyncio.Future[Any]"] = set()
         self._closed = False
         worker.note_pool(self)
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> Any:
+        kind: Any = type(self)
+        return class_for_isinstance(kind)
 
     def _has_tasks(self) -> bool:
         return bool(self._tasks)

@@ -5,6 +5,7 @@ from typing import Any, AsyncIterator, Callable, Coroutine, Dict, Generator, Lis
 
 from .comparisons import Steps, class_to_compare, comparison, holding
 from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
+from .natives import class_for_isinstance
 from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
 from .proxy import ARGUMENTS_AT, HOST_PREFIX, MOST_MADE, Asked, Life, continue_at, say_why
@@ -51,6 +52,11 @@ class Proxy:
         self._line, self._tail, self._timeout, self._making = line, "", None, making
         if at is not None:
             self._found((at, None, None))
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> Any:
+        kind: Any = type(self)
+        return class_for_isinstance(kind)
 
     def _found(self, found: Found) -> None:
         self._at, self._life, self._asked = found

@@ -6,12 +6,13 @@ import contextlib
 import itertools
 import operator
 import sys
-from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Collection, Dict, Generator, Iterator, List, Optional, Sequence, Set, Tuple
 
 from .actor_names import proxy_type
 from .errors import Cancelled, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
 from .outages import tell
-from .own_equality import class_that_equals_others, equals_only_itself, name_of, unusual_class_in
+from .own_equality import (base_value_of, class_that_equals_others, equals_only_itself, may_pass_for_base_value,
+                           name_of, unusual_class_in)
 from .values import Opener, Reference, encoded, pickled
 
 MOST_ITEMS = 100_000  # that the client reads of a list for one search
@@ -88,6 +89,7 @@ def filling_of(type: str, fill: Args, opener: Opener) -> Tuple[str, str]:
             copies = iter(_copies(_values_at(place, args), opener))
             with _running_their_code():
                 arguments = encoded(_replaced(place, args, lambda key: first.setdefault(next(copies), key)))
+            _require_distinct(first)
         except _CannotKnow as why:
             warn(kind, str(why))
     return op, arguments
@@ -180,7 +182,7 @@ def comparison(kind: type, type: str, op: str, args: Args, opener: Opener) -> St
     expected_size = None
     try:
         if place is not None:
-            args, expected_size = yield from _with_stored_keys(type, place, args, opener)
+            args, expected_size = yield from _with_stored_keys(kind, type, place, args, opener)
         if position is not None and position < len(args):
             value, = _copies([args[position]], opener)
             if op == "compare":
@@ -312,16 +314,24 @@ def _stored_keys(type: str) -> Steps:
     return stored
 
 
-def _with_stored_keys(type: str, place: Place, args: Args, opener: Opener) -> Steps:
+def _require_distinct(keys: Collection[Any]) -> None:
+    """Of keys that differ in Python."""
+    with _running_their_code():
+        if len(set(map(base_value_of, keys))) < len(keys):
+            raise _CannotKnow("as a key, such an instance counts as its base value, which is also a key here")
+
+
+def _with_stored_keys(kind: type, type: str, place: Place, args: Args, opener: Opener) -> Steps:
     """@return the arguments with the stored key for each that has one, and the size once the others are added"""
     keys = _values_at(place, args)
     copies = _copies(keys, opener)
-    if not keys or place[1] == ONE and (yield "contains", (keys[0],)):
+    if not keys or place[1] == ONE and not may_pass_for_base_value(kind) and (yield "contains", (keys[0],)):
         return args, None
     stored = yield from _stored_keys(type)
     size = len(stored)
     with _running_their_code():
         chosen = [stored.setdefault(copy, key) for copy, key in zip(copies, keys)]
+    _require_distinct(stored)
     changed = [new for key, new in zip(keys, chosen) if new is not key and encoded((new,)) != encoded((key,))]
     if changed:
         if place[1] == ONE and not (yield "contains", (chosen[0],)):

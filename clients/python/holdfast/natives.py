@@ -2,6 +2,7 @@
 
 Only type checkers see them as base classes. At runtime, `isinstance(proxy, MutableMapping)` is true all the same, and
 the base class is the proxy of multiprocessing for that type, such as DictProxy."""
+import functools
 from multiprocessing import managers
 from typing import TYPE_CHECKING, Any, Dict, Optional, Tuple
 
@@ -59,6 +60,22 @@ else:
         @property
         def _token(self) -> Any:
             return managers.Token("Pool", self._line.settings.addresses[0], "%x" % id(self))
+
+
+@functools.lru_cache(maxsize=1_000)
+def class_for_isinstance(kind: Any) -> Any:
+    """The `__class__` of a proxy for asyncio: its own class, together with the proxy of multiprocessing for its type.
+    As a real base class, that would bring operators such as `len`, which cannot be awaited."""
+    for each in kind.__mro__:
+        stand_in = globals().get(_STAND_INS.get(each.__name__, each.__name__))
+        if isinstance(stand_in, type) and issubclass(stand_in, managers.BaseProxy):
+            standard = next(base for base in stand_in.__mro__ if base.__module__ == managers.__name__)
+            lacking = dict.fromkeys(("__contains__", "__iter__", "__len__", "__reversed__"))  # for collections.abc
+            return type(kind.__name__, (kind, standard), {**lacking, "__module__": kind.__module__})
+    return kind
+
+
+_STAND_INS = {"Dict": "MutableMapping", "List": "MutableSequence", "Set": "MutableSet"}  # the others have one name
 
 __all__ = ["Array", "Barrier", "BoundedSemaphore", "Condition", "Event", "Lock", "MutableMapping", "MutableSequence",
            "MutableSet", "Namespace", "Pool", "Queue", "RLock", "Semaphore", "Value"]

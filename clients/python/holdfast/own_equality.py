@@ -67,6 +67,30 @@ def class_that_equals_others(values: Collection[Any]) -> Optional[type]:
     return None
 
 
+def base_value_of(key: Any) -> Any:
+    """Equal for keys that the host cannot tell apart: it takes a subclass of a built-in type for its base value."""
+    kind: Any = type(key)
+    if kind in PLAIN or isinstance(key, enum.Enum):
+        return key
+    for base in str, bytes, int, float:
+        if isinstance(key, base):
+            return base.__getnewargs__(key)[0]  # type: ignore[arg-type]
+    if isinstance(key, tuple) and hasattr(kind, "_fields") and len(key) == 1:
+        return base_value_of(key[0])
+    fields = _compared_fields(kind)
+    if fields is not None:
+        return (kind, *(base_value_of(getattr(key, name)) for name in sorted(fields)))
+    for container in tuple, frozenset:
+        if isinstance(key, container):
+            return container(map(base_value_of, key))
+    return key
+
+
+def may_pass_for_base_value(kind: type) -> bool:
+    """Whether the host may take an instance and a key that it does not equal for the same key."""
+    return issubclass(kind, (str, bytes, int, float, tuple)) and not issubclass(kind, enum.Enum)
+
+
 def equals_only_itself(kind: Any) -> bool:
     return kind.__eq__ is object.__eq__
 

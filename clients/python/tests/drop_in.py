@@ -1,7 +1,9 @@
 """Programs for a manager with classes of its own. Each yields what it sees, and CPython says what is right."""
 import array
+import contextlib
 import copy
 import functools
+import io
 import json
 import multiprocessing
 import multiprocessing.pool
@@ -12,6 +14,7 @@ import threading
 from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing import managers
 from typing import Any, Callable, Iterator
+from unittest import mock
 
 from . import equals
 from .waiting import Buffer, Mailbox, ways_of
@@ -369,6 +372,33 @@ def proxies_in_other_processes(m: Any) -> Seen:
         child.start()
         child.join()
         yield results.get_nowait()
+
+
+def outlive(entries: Any, pipe: Any) -> None:
+    """Sends what it has written to its standard error by the end of its manager, and of its own connections."""
+    with contextlib.redirect_stderr(io.StringIO()) as errors:
+        entries["worker"] = 1
+        pipe.send(len(entries))
+        pipe.recv()
+        if hasattr(entries, "_line"):
+            with mock.patch("holdfast.sync.LASTS_S", 0):  # an outage would be reported at once
+                entries._line.close()
+        del entries
+    pipe.send(errors.getvalue())
+
+
+def worker_that_outlives_its_manager(manager: Callable[[], Any]) -> Seen:
+    """It takes the class, because it ends the manager."""
+    here, there = multiprocessing.Pipe()
+    with manager() as m, there:
+        entries = m.dict()
+        worker = multiprocessing.get_context("fork").Process(target=outlive, args=(entries, there))
+        worker.start()
+        yield here.recv()
+    here.send(None)
+    yield here.recv()
+    worker.join()
+    yield worker.exitcode
 
 
 @WITH_INSTANCES.append

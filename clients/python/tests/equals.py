@@ -57,6 +57,14 @@ class Word(str):
         return hash(self.lower())
 
 
+def stricter(base: Any) -> Any:
+    """A subclass whose instances do not equal their base value."""
+    name = "Strict" + base.__name__.title()
+    globals()[name] = type(name, (base,), {"__module__": __name__, "__hash__": base.__hash__,
+                                           "__eq__": lambda a, b: type(a) is type(b) and base.__eq__(a, b)})
+    return globals()[name]
+
+
 class Level(enum.IntEnum):
     ONE, TWO = 1, 2
 
@@ -120,6 +128,10 @@ TRIPLES: list[tuple[Any, Any, Any]] = [
     (noon(12, 0), noon(13, 1), noon(12, 1)),
     (pathlib.PurePosixPath("a/b"), pathlib.PurePosixPath("a", "b"), pathlib.PurePosixPath("a")),
 ]
+# Two values that differ, but are one key for the host.
+LOOKALIKES: list[tuple[Any, Any]] = [
+    *((each, stricter(type(each))(each)) for each in ("a", b"a", 1, 1.5, (1, 2))), ("a", Single("a"))]
+LOOKALIKES += [tuple(map(wrap, LOOKALIKES[0])) for wrap in (Order, lambda each: (1, frozenset([each])))]
 # The host compares these alone.
 USUAL: list[Any] = [Order(1), Order((Order("a"), 2.5)), Pair(1, 2), Suit.HEARTS, datetime.date(2024, 1, 1), len, Job,
                     datetime.datetime(2024, 1, 1, tzinfo=datetime.timezone.utc), collections.OrderedDict(a=[1])]

@@ -103,7 +103,7 @@ def outcome(row: Callable[[Any], Any], m: Any) -> Any:
 # What a program does, what it gets from CPython, and what it gets from us without a warning.
 ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
     (lambda m: 1 in seen_by_another_process(m.list([Level.ONE])), True, False),
-    (lambda m: Single("a") in m.dict(a=1), False, True),
+    (lambda m: "a" in seen_by_another_process(m.dict({Single("a"): 1})), False, True),
     (lambda m: m.dict().setdefault(Rank(1), 1), TypeError, 1),
     (lambda m: 10 ** 500 in m.list([decimal.Decimal(10 ** 500)]), True, False),
     (lambda m: after(m.list([Descending(1), Descending(2)]), "sort"), [2, 1], [1, 2]),
@@ -252,6 +252,11 @@ class DifferencesTest(unittest.TestCase):
         with holdfast.Manager() as private, Office(private.address, private._host.key) as m, m.Pool(1) as pool:
             for needs_worker in m.Boss, functools.partial(m.Barrier, 2, print), lambda: pool.apply(abs, [1]):
                 self.assertRaisesRegex(holdfast.HoldfastError, "worker", needs_worker)
+
+    def test_a_proxy_is_of_no_use_in_another_host(self) -> None:
+        with holdfast.Manager() as other:
+            self.assertRaises(holdfast.ObjectGone, lambda: len(other.list([self.m.list()])[0]))
+            self.assertEqual([1], list(pickle.loads(other.list([pickle.dumps(self.m.list([1]))])[0])))
 
     def test_a_task_of_a_new_process_asks_for_the_key(self) -> None:
         with mock.patch.dict(os.environ), ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as executor:

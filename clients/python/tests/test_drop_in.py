@@ -62,6 +62,10 @@ class TableTest(unittest.TestCase):
                 with self.subTest(program.__name__, host=kind):
                     self.assertEqual(expected, list(program(getattr(self, kind))))
 
+    def test_so_does_a_worker_that_outlives_its_manager(self) -> None:
+        for manager in multiprocessing.get_context("fork").Manager, holdfast.Manager:
+            self.assertEqual([1, "", 0], list(drop_in.worker_that_outlives_its_manager(manager)))
+
     def test_the_table_has_every_proxy_class(self) -> None:
         self.assertLessEqual({each[3].__name__ for each in managers.SyncManager._registry.values()},
                              {"AutoProxy", *(each + "Proxy" for each in drop_in.STANDARD)})

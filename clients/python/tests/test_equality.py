@@ -14,7 +14,7 @@ import holdfast
 from holdfast import aio, comparisons, own_equality
 from holdfast.values import encoded
 
-from .equals import TRIPLES, USUAL, Job, Level, Order, Picky, Thing, Unique
+from .equals import LOOKALIKES, TRIPLES, USUAL, Job, Level, Order, Picky, Thing, Unique
 from .host import HOST, KEY, PACKAGES
 from .marks import also_on, needs
 
@@ -49,7 +49,7 @@ async def now(result: Any) -> Any:
     return await result if inspect.isawaitable(result) else result
 
 
-class EqualityTest(unittest.IsolatedAsyncioTestCase):
+class EqualityCase(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self) -> None:
         asyncio.get_running_loop().set_debug(False)
         self.m = holdfast.Manager(HOST, KEY, instances=True)
@@ -82,12 +82,13 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
                             expected = await self.outcome(self.m, kind, stored, op, arguments(stored, other))
                         self.assertEqual(expected, await self.outcome(m, kind, stored, op, arguments(equal, other)))
 
-    @also_on("all")
+
+@also_on("all")
+class EqualityTest(EqualityCase):
     async def test_every_operation_takes_an_equal_value_for_the_stored_one(self) -> None:
         for m in self.m, self.aio:
             await self.compare_all(m, *TRIPLES[0])
 
-    @also_on("all")
     async def test_every_kind_of_equality_counts(self) -> None:
         for m in self.m, self.aio:
             for stored, equal, other in TRIPLES:
@@ -96,22 +97,6 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
                         proxy = MAKERS[kind](m, stored)
                         self.assertEqual([True, False], [await now(proxy.contains(each)) for each in (equal, other)])
                     self.assertEqual(1, await now(m.set([stored, equal]).length()))
-
-    @needs("attrs", "pydantic")
-    async def test_so_do_those_of_attrs_and_pydantic(self) -> None:
-        import attrs
-        import pydantic
-        fields = {"id": attrs.field(), "tries": attrs.field(eq=False)}
-        made = {"Tried": attrs.make_class("Tried", fields, frozen=True, slots=True),
-                "Folded": attrs.make_class("Folded", {"text": attrs.field(eq=str.lower)}, frozen=True),
-                "Plain": attrs.make_class("Plain", ["id"], frozen=True, slots=True),
-                "Model": type("Model", (pydantic.BaseModel,), {
-                    "__module__": __name__, "__annotations__": {"job": Any}, "model_config": {"frozen": True}})}
-        with mock.patch.dict(globals(), made):
-            for name, *triple in (("Tried", (1, 0), (1, 1), (2, 0)), ("Folded", "A", "a", "b")):
-                await self.compare_all(self.m, *(made[name](*each) for each in triple))
-            await self.compare_all(self.m, *(made["Model"](job=each) for each in TRIPLES[0]))
-            self.assertIsNone(own_equality.unusual_class_in([made["Plain"](1)]))
 
     def test_the_table_has_every_operation_that_compares(self) -> None:
         types = json.loads(pathlib.Path(PACKAGES, "..", "types.json").read_text(encoding="utf-8"))["types"]
@@ -125,6 +110,23 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
 
     def test_a_plain_key_finds_one_with_an_equal_instance_inside(self) -> None:
         self.assertEqual("found", self.m.dict({(Level.ONE, 2): "found"}).get((1, 2)))
+
+    async def test_keys_that_only_their_class_tells_apart_get_a_warning(self) -> None:
+        for m in self.m, self.aio:
+            for base, own in LOOKALIKES:
+                with self.subTest(own=own, client=type(m).__module__):
+                    for stored, asked in (base, own), (own, base):
+                        for kind in "dict", "set":
+                            with self.warns("base value"):
+                                await now(MAKERS[kind](m, stored).contains(asked))
+                        with self.warns():
+                            self.assertTrue(await now(m.set([own]).contains(own)))
+                    with self.warns("base value"):
+                        await now(m.set([base, own]).length())
+                    with self.warns("base value"):
+                        await now(m.dict().update([(base, 1), (own, 2)]))
+                    with self.warns():
+                        self.assertFalse(await now(m.list([base]).contains(own)))
 
     def test_usual_values_take_one_call(self) -> None:
         for value in USUAL:
@@ -218,3 +220,21 @@ class EqualityTest(unittest.IsolatedAsyncioTestCase):
         answers = await asyncio.gather(entries.setdefault(Job(1, 1), 1), entries.length(),
                                        entries.setdefault(Job(1, 2), 2), entries.clear(), entries.get(Job(1)))
         self.assertEqual(([1, 1, 1, None, None], {}), (answers, self.aio._line.turns))
+
+
+class PackagesTest(EqualityCase):
+    @needs("attrs", "pydantic")
+    async def test_the_equality_of_attrs_and_pydantic_counts(self) -> None:
+        import attrs
+        import pydantic
+        fields = {"id": attrs.field(), "tries": attrs.field(eq=False)}
+        made = {"Tried": attrs.make_class("Tried", fields, frozen=True, slots=True),
+                "Folded": attrs.make_class("Folded", {"text": attrs.field(eq=str.lower)}, frozen=True),
+                "Plain": attrs.make_class("Plain", ["id"], frozen=True, slots=True),
+                "Model": type("Model", (pydantic.BaseModel,), {
+                    "__module__": __name__, "__annotations__": {"job": Any}, "model_config": {"frozen": True}})}
+        with mock.patch.dict(globals(), made):
+            for name, *triple in (("Tried", (1, 0), (1, 1), (2, 0)), ("Folded", "A", "a", "b")):
+                await self.compare_all(self.m, *(made[name](*each) for each in triple))
+            await self.compare_all(self.m, *(made["Model"](job=each) for each in TRIPLES[0]))
+            self.assertIsNone(own_equality.unusual_class_in([made["Plain"](1)]))

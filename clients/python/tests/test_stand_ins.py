@@ -1,4 +1,5 @@
 """Code that is written for the proxies of multiprocessing takes ours, and a worker may outlive their manager."""
+import asyncio
 import copy
 import multiprocessing
 import os
@@ -10,7 +11,7 @@ from multiprocessing import managers
 from typing import Any
 
 import holdfast
-from holdfast import aio_proxies, pool
+from holdfast import aio, pool
 
 from .drop_in import LATEST_S, standard_objects
 from .host import PYTHONPATH, starts_hosts
@@ -69,8 +70,22 @@ class ClassesTest(unittest.TestCase):
             inherited = {name for name, code in codes.items() if code and "_callmethod" in code.co_names}
             self.assertLessEqual(inherited, {"locked", "_getvalue"}, kind)  # these raise AttributeError
 
-    def test_a_proxy_for_asyncio_does_not_pass_for_one_that_blocks(self) -> None:
-        self.assertFalse(any(issubclass(each, managers.BaseProxy) for each in aio_proxies.classes.values()))
+    def test_a_proxy_for_asyncio_passes_for_the_same_classes_and_gains_no_operators(self) -> None:
+        def classes_of(m: Any) -> dict[str, list[Any]]:
+            proxies = {**standard_objects(m), "Pool": m.Pool(1), "Counter": m.Counter()}
+            proxies["Pool"].close()
+            return {typeid: [kind for kind in kinds if isinstance(proxy, kind)] for typeid, proxy in proxies.items()}
+
+        async def compare() -> None:
+            async with aio.Manager() as theirs:
+                self.assertEqual(expected, classes_of(theirs))
+                for proxy in standard_objects(theirs).values():
+                    self.assertTrue(proxy)
+                    self.assertRaisesRegex(TypeError, "has no len", len, proxy)
+        kinds = [each for name, each in vars(managers).items() if isinstance(each, type) and name.endswith("Proxy")]
+        with holdfast.Manager() as m:
+            expected = classes_of(m)
+        asyncio.run(compare())
 
 
 @starts_hosts
