@@ -258,6 +258,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <version>6.2.19</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- marks what is not the API -->
       <groupId>org.jetbrains</groupId>
       <artifactId>annotations</artifactId>

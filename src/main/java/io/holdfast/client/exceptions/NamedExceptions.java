@@ -123,6 +123,10 @@ public final class NamedExceptions {
 
   /** The most complete copy that can be logged; null if there is none. */
   private ExceptionCopy copy(Class<?> type, Failed failure) {
+    ExceptionCopy withStatus = usable(SpringStatus.copy(type, failure));
+    if (withStatus != null) {
+      return withStatus;
+    }
     ExceptionCopy constructed = named.containsKey(type) ? usable(ExceptionCopy.constructed(type, failure, true)) : null;
     if (constructed != null && constructed.missing().isEmpty()) {
       return constructed;

@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
 
 /** Exceptions that the program names to its client keep their class, however it calls. */
 class NamedExceptionsTest extends WithHost {
@@ -70,6 +72,14 @@ class NamedExceptionsTest extends WithHost {
 
     Burdened() {
       super("heavy");
+    }
+  }
+
+  static final class Gone extends ResponseStatusException {
+    final int days = Integer.parseInt("3");
+
+    Gone() {
+      super(HttpStatus.GONE);
     }
   }
 
@@ -111,6 +121,8 @@ class NamedExceptionsTest extends WithHost {
       throw switch (what) {
         case "order" -> new NotFound(7);
         case "burden" -> new Burdened();
+        case "conflict" -> new ResponseStatusException(HttpStatus.CONFLICT, "taken");
+        case "gone" -> new Gone();
         case "cancelled" -> new CancellationException("never mind");
         case "stranger" -> new Failed(NamedExceptionsTest.class.getName() + "$Stranger", "boo");
         default -> new UnsupportedOperationException(what) { };
@@ -305,6 +317,18 @@ class NamedExceptionsTest extends WithHost {
       assertThat(failureOf(view(client).find("burden"))).isInstanceOf(Burdened.class).hasMessage("heavy");
       assertThatThrownBy(() -> blocking(client).find("burden")).isInstanceOf(Burdened.class);
       assertThat(log.messages()).singleElement().asString().contains("Burdened", "lacks load");
+    }
+  }
+
+  @Test
+  void springsExceptionKeepsItsStatusAndReason() {
+    SharedObjects client = connect(port).throwing(ResponseStatusException.class);
+    try (LogLines log = new LogLines(NamedExceptions.class)) {
+      assertThat(failureOf(view(client).find("conflict"))).hasMessage("409 CONFLICT \"taken\"").isInstanceOfSatisfying(
+          ResponseStatusException.class, copy -> assertThat(copy.getBody().getStatus()).isEqualTo(409));
+      assertThat(failureOf(view(client).find("gone"))).isInstanceOfSatisfying(Gone.class,
+          copy -> assertThat(List.of(copy.getStatusCode().value(), copy.days)).containsExactly(410, 3));
+      assertThat(log.messages()).isEmpty();
     }
   }
 
