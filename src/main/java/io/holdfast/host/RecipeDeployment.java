@@ -46,8 +46,9 @@ public final class RecipeDeployment {
     return OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
         .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context))).onSuccess(added -> {
           if (slot.lacksHost()) {
+            int before = slot.servers();
             context.setTimer(SAY_AFTER_MS, late -> {
-              if (slot.lacksHost()) {
+              if (slot.lacksHost() && slot.servers() == before) { // else a host has come, and has stopped again
                 log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start",
                     recipe.name());
               }

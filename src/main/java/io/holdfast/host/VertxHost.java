@@ -33,6 +33,7 @@ public final class VertxHost implements Shareable {
   private final Set<Context> sharers = new HashSet<>(); // this and the rest: guarded by this
   private Future<?> lastStop = Future.succeededFuture();
   private Served served; // null without sharers
+  private int servers;
 
   /** The server that deployments of {@code HostVerticle} share. */
   public record Served(Object config, Future<Void> started, Supplier<Future<?>> stop) {
@@ -62,6 +63,11 @@ public final class VertxHost implements Shareable {
   /** Whether no host that could run objects has begun to start. */
   synchronized boolean lacksHost() {
     return served == null && (host.get() == null || ofClients().isPresent());
+  }
+
+  /** How many servers have begun to start so far. */
+  synchronized int servers() {
+    return servers;
   }
 
   /** The singletons and durable objects that are deployed for it. */
@@ -180,6 +186,7 @@ public final class VertxHost implements Shareable {
    */
   public synchronized Future<Void> share(Context verticle, Object config, Function<Future<?>, Served> start) {
     if (served == null) {
+      servers++;
       served = start.apply(lastStop);
     } else if (!served.config.equals(config)) {
       return Future.failedFuture(new IllegalStateException("this Vert.x instance has a HostVerticle with another "
