@@ -36,6 +36,7 @@ public final class ClusterOptions {
   private String name = DEFAULT_NAME;
   private Path file;
   private boolean joinsOnly;
+  private boolean hasAgreedSecret;
 
   /**
    * Options for a node that others connect to at this address.
@@ -73,6 +74,7 @@ public final class ClusterOptions {
     name = other.name;
     file = other.file;
     joinsOnly = other.joinsOnly;
+    hasAgreedSecret = other.hasAgreedSecret;
   }
 
   public String getHost() {
@@ -134,6 +136,18 @@ public final class ClusterOptions {
   @ApiStatus.Internal
   public ClusterOptions setJoinsOnly() {
     joinsOnly = true;
+    return this;
+  }
+
+  /** Whether the voters have drawn the secret themselves, so that no other cluster has it. */
+  @ApiStatus.Internal
+  public boolean hasAgreedSecret() {
+    return hasAgreedSecret;
+  }
+
+  @ApiStatus.Internal
+  public ClusterOptions setAgreedSecret() {
+    hasAgreedSecret = true;
     return this;
   }
 

@@ -210,6 +210,9 @@ final class VoterStart {
   /** Takes note of the host before it starts. */
   void opened(HostSetup setup) {
     journal = setup.journal() instanceof ClusterJournal log ? log : null;
+    if (own != null) {
+      setup.cluster().orElseThrow().options().setAgreedSecret();
+    }
     if (own != null && own.hasLog()) {
       setup.cluster().orElseThrow().options().setJoinsOnly();
     }

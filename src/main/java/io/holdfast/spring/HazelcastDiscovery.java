@@ -10,16 +10,12 @@ import io.vertx.spi.cluster.hazelcast.ConfigUtil;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ResourceUtils;
 
 /** How the replicas find each other. A class of its own, because Hazelcast may be missing. */
 final class HazelcastDiscovery {
-  private static final Logger log = LoggerFactory.getLogger(HazelcastDiscovery.class);
   /** Not Hazelcast's own 5701, where the application may have a cache. */
   private static final int FIRST_PORT = 5801;
 
@@ -42,10 +38,7 @@ final class HazelcastDiscovery {
     } else if (ofVertx.exists()) {
       config = read(ofVertx);
     } else {
-      log.info("looking for other replicas on this machine only; for several machines, set "
-          + "holdfast.cluster.config-file");
-      config = ClusterConfig.onLoopback(FIRST_PORT).setClusterName(
-          Objects.toString(properties.valueOf(Setting.CLUSTER_NAME), properties.applicationName()));
+      config = ClusterConfig.onLoopback(FIRST_PORT).setClusterName(properties.clusterNameOnThisMachine());
     }
     config.getProperties().putIfAbsent("hazelcast.logging.type", "slf4j");
     return config.setProperty("hazelcast.shutdownhook.enabled", "false"); // the host needs it to hand over

@@ -122,8 +122,15 @@ final class HoldfastProperties {
     return exceptions;
   }
 
-  String applicationName() {
-    return environment.getProperty("spring.application.name", HoldfastProperty.PREFIX);
+  /** No default, with which unrelated applications on one machine would form one cluster. */
+  String clusterNameOnThisMachine() {
+    String name = valueOf(Setting.CLUSTER_NAME) instanceof String given ? given
+        : environment.getProperty("spring.application.name");
+    if (name == null) {
+      throw new StartFailure("replicas on one machine find each other by their name; set spring.application.name, or "
+          + "for several machines holdfast.cluster.config-file", null);
+    }
+    return name;
   }
 
   boolean callsOnly() {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which cluster a node without a secret joins, beside voters without settings. */
-@ReleaseTest
 @StartsCluster
 @Tag("lane:guides") @Tag("host/network") @Tag("server")
 class CallerBesideOtherHostsTest {
@@ -51,6 +50,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aProgramAwaitsItsClientBeforeItDeploysTheVoterThatCompletesTheQuorum() {
     Vertx a = cluster.join("a");
     Vertx b = cluster.join("b");
@@ -67,6 +67,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aCallerBecomesAVoterAndItsVerticlesCallWhileVertxCloses() {
     Vertx a = voterWithHits("a", "", 0);
     Vertx b = cluster.join("b");
@@ -88,6 +89,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aHostWithoutAJournalWarnsThatItStaysApartUnlessItsNodeHasConnectedFirst() {
     voterWithHits("a", "", 7);
     Vertx b = cluster.join("b");
@@ -105,6 +107,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aHostThatHasChosenMemoryKeepsItsOwnClusterAndItsCallers() {
     Vertx a = voterWithHits("a", "", 7);
     Vertx b = cluster.join("b");
@@ -116,6 +119,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aCallerOfHostsInMemoryStaysWithThemWhenTheirLeaderStops() {
     voterWithHits("a", "", 7);
     Host leader = await(Host.start(cluster.join("b"), new HostOptions().setJournal(new MemoryJournal())));
@@ -144,6 +148,7 @@ class CallerBesideOtherHostsTest {
   }
 
   @Test
+  @ReleaseTest
   void aCallerStaysWithItsClusterWhenAnotherAppearsAndItsOwnIsAway() {
     Vertx a = voterWithHits("a", "left", 7);
     voterWithHits("b", "right", 100);

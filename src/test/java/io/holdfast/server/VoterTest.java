@@ -173,6 +173,18 @@ class VoterTest {
         .containsExactly(stored("a", "cluster-secret"), stored("b", "cluster-secret"));
   }
 
+  @Test
+  @ReleaseTest
+  @StartsCluster
+  void formerSingleHostsWithOneGivenSecretKeepRunningSideBySide() throws IOException {
+    for (String name : List.of("a", "b")) {
+      await(plain.deployVerticle(voter(name, 1)).compose(plain::undeploy));
+      await(join(name).deployVerticle(voter(name, 1).cluster(ClusterOfHosts.freeAddress(), List.of(), given("secret")),
+          new DeploymentOptions().setConfig(JsonObject.of("authkeyFile", given("key").toString()))));
+    }
+    assertThat(List.of(count("a"), count("a"), count("b"))).containsExactly(1L, 2L, 1L);
+  }
+
   private static JsonObject health(String address) throws IOException {
     try (InputStream body = URI.create("http://" + address + "/health/ready").toURL().openStream()) {
       return new JsonObject(new String(body.readAllBytes()));

@@ -151,6 +151,8 @@ class SpringPropertiesTest {
     assertThat(local.getNetworkConfig().getJoin().getMulticastConfig().isEnabled()).isFalse();
     assertThat(local.getNetworkConfig().getJoin().getTcpIpConfig().getMembers()).allMatch(at -> at.startsWith("127."));
     assertThat(local.getProperty("hazelcast.socket.bind.any")).isEqualTo("false");
+    assertThatThrownBy(() -> HazelcastDiscovery.config(properties(environment()), new DefaultResourceLoader()))
+        .hasMessageContaining("set spring.application.name");
 
     Path file = directory.resolve("cluster.yaml");
     HoldfastProperties withFile = properties(environment("holdfast.cluster.config-file=" + file));

@@ -6,7 +6,6 @@ import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.host.network.LinkSocket.Kind;
 import io.holdfast.host.network.Places.Listed;
 import io.holdfast.host.network.Places.Place;
-import io.holdfast.journal.single.LoneLog;
 import io.holdfast.wire.LruMap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
@@ -227,7 +226,7 @@ final class Links implements LinkSocket.SocketEvents {
     if (place.isGuess) { // once its host is found, that says where it listens
       return seedsOf(place.listed).stream().anyMatch(seed -> seed.node().isEmpty());
     }
-    if (place.voter.equals(LoneLog.FOUNDER) && place.isAnnounced(nowMs.getAsLong())) { // many clusters have this name
+    if (places.mayBeOfAnotherCluster(place, nowMs.getAsLong())) {
       return !place.address().equals(own.listens()) && linksAt(place).allMatch(Link::needsConnection);
     }
     // A voter may have another address by now, or another name for this one.

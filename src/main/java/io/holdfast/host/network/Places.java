@@ -3,6 +3,7 @@ package io.holdfast.host.network;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.journal.single.LoneLog;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,9 +100,11 @@ final class Places {
 
   final List<Listed> listed = new ArrayList<>();
   private final Map<String, Place> places = new LinkedHashMap<>();
+  private final boolean hasAgreedSecret;
 
   /** A host whose log has a port of its own choice guesses that the others have the same. */
   Places(ClusterOptions options) {
+    hasAgreedSecret = options.hasAgreedSecret();
     for (String seed : options.getSeeds()) {
       parse(seed).ifPresent(at -> { // Hazelcast has other forms, too
         Listed one = new Listed(seed, at.host, at.port);
@@ -147,6 +150,14 @@ final class Places {
     hear(line, nowMs);
     placeIn(line).map(heard -> places.get(heard.address()))
         .ifPresent(place -> place.announcedUntilMs = nowMs + ANNOUNCED_MS);
+  }
+
+  /**
+   * Each cluster that has grown from a single host has a voter of this name. Hosts with a given secret leave it alone:
+   * it may have the same secret, and they would then refuse to start beside it.
+   */
+  boolean mayBeOfAnotherCluster(Place place, long nowMs) {
+    return hasAgreedSecret && place.voter.equals(LoneLog.FOUNDER) && place.isAnnounced(nowMs);
   }
 
   private static Optional<Place> placeIn(String line) {
