@@ -81,7 +81,7 @@ final class StartReport {
     if (!host.isDurable()) {
       terminal.say("objects are in memory only and are lost when this host stops"
           + (vertx.isClustered() ? ", unless it can hand them over to another" : ""));
-    } else if (terminal.interactive()) { // a log has the directory in its READY line
+    } else if (setup.settings.embedding().isEmpty()) { // the log of an application has it in the READY line
       terminal.say("named objects are kept in " + setup.data.resolve("journal"));
     }
     JsonObject ready = new JsonObject().put("node", host.nodeId()).mergeIn(listeners.addresses())
