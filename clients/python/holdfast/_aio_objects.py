@@ -107,7 +107,9 @@ class Objects:
 
     def Array(self, typecode: Optional[str] = None, sequence: Iterable[Any] = (), lock: bool = True) -> proxies.Array:
         """Numbers or characters of one type. An existing array with this name keeps its items."""
-        return self._make("array", given(typecode=typecode), ("extend", items_of(sequence)))
+        is_raw = isinstance(sequence, (bytes, bytearray))
+        fill = ("frombytes", bytes(sequence)) if is_raw else ("extend", items_of(sequence))
+        return self._make("array", given(typecode=typecode), fill)
 
     def Namespace(self, **attributes: Any) -> proxies.Namespace:
         """Attributes. An existing namespace with this name keeps its own."""
