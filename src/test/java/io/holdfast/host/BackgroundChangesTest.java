@@ -26,6 +26,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetClient;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,9 +185,11 @@ class BackgroundChangesTest {
   }
 
   private static void sendTo(Vertx vertx, int port) {
-    ((VertxInternal) vertx).createEventLoopContext().runOnContext(elsewhere ->
-        vertx.createNetClient().connect(port, "127.0.0.1").onSuccess(socket -> socket.handler(ready ->
-            vertx.setTimer(60, later -> socket.write("x")))));
+    ((VertxInternal) vertx).createEventLoopContext().runOnContext(elsewhere -> {
+      NetClient client = vertx.createNetClient(); // Vert.x closes it when nothing refers to it any more
+      client.connect(port, "127.0.0.1").onSuccess(socket -> socket.handler(ready ->
+          vertx.setTimer(60, later -> socket.write("x").onComplete(sent -> Reference.reachabilityFence(client)))));
+    });
   }
 
   @BeforeEach
