@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,24 @@ final class BusLinks {
   private static final int TICKS_TO_ANSWER = 8;
   private static final long LONGEST_GOODBYE_MS = 500;
   private static final int MOST_REMEMBERED = 10_000;
+
+  /** For an owner that only needs to know that its nodes have changed, and what they send. */
+  record NodeEvents(Runnable changed, BiConsumer<String, Buffer> receiver) implements Links.LinkEvents {
+    @Override
+    public void begun(Link link) {
+      changed.run();
+    }
+
+    @Override
+    public void ended(String node, Throwable why) {
+      changed.run();
+    }
+
+    @Override
+    public void received(String node, Buffer message) {
+      receiver.accept(node, message);
+    }
+  }
 
   /** The end of a link. A node that was paused for long sends again what it takes for lost. */
   private record FormerLink(String run, long received) {

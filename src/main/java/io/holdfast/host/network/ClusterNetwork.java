@@ -105,7 +105,7 @@ public final class ClusterNetwork implements Transport {
     guests = discovery == null ? null : new BusLinks(clock.vertx, clock,
         new ContextClock(BusTransport.readingContext(clock.vertx)),
         new Greeting(nodeId, nodeId, address, "", "", "", new NodeTraits(Map.of())), this::mayBeGuest, MOST_BYTES,
-        new GuestEvents());
+        new BusLinks.NodeEvents(() -> changed.run(), (node, message) -> receiver.accept(node, message)));
     bus = new BusTransport(clock.vertx, nodeId);
     watch = new BusWatch(clock::nowMs);
   }
@@ -281,23 +281,6 @@ public final class ClusterNetwork implements Transport {
     @Override
     public void ended(String node, Throwable why) {
       gone.put(node, why);
-      changed.run();
-    }
-
-    @Override
-    public void received(String node, Buffer message) {
-      receiver.accept(node, message);
-    }
-  }
-
-  private final class GuestEvents implements Links.LinkEvents {
-    @Override
-    public void begun(Link link) {
-      changed.run();
-    }
-
-    @Override
-    public void ended(String node, Throwable why) {
       changed.run();
     }
 

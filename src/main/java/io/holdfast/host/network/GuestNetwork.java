@@ -38,7 +38,8 @@ public final class GuestNetwork implements Transport {
     bus = new BusTransport(vertx, nodeId);
     Greeting own = new Greeting(nodeId, UUID.randomUUID().toString(), members.ownAddress(), "", "", "",
         new NodeTraits(Map.of()));
-    links = new BusLinks(vertx, core, core, own, null, ClusterNetwork.MOST_BYTES, new HostEvents());
+    links = new BusLinks(vertx, core, core, own, null, ClusterNetwork.MOST_BYTES,
+        new BusLinks.NodeEvents(() -> changed.run(), (node, message) -> receiver.accept(node, message)));
   }
 
   /** Succeeds if a host of a cluster with a secret is on the event bus. */
@@ -86,23 +87,6 @@ public final class GuestNetwork implements Transport {
   @Override
   public Future<Void> close() {
     return Future.join(links.close(), bus.close()).mapEmpty();
-  }
-
-  private final class HostEvents implements Links.LinkEvents {
-    @Override
-    public void begun(Link link) {
-      changed.run();
-    }
-
-    @Override
-    public void ended(String node, Throwable why) {
-      changed.run();
-    }
-
-    @Override
-    public void received(String node, Buffer message) {
-      receiver.accept(node, message);
-    }
   }
 
   private final class MembersAndHosts implements Membership {
