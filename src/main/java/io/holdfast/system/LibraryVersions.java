@@ -61,7 +61,11 @@ public record LibraryVersions(Version core, Version databind, boolean hasOldNett
     }
   }
 
-  /** For code that is about to make a Vert.x instance. @throws LinkageError if Jackson or Netty is too old */
+  /**
+   * For code that is about to make a Vert.x instance.
+   *
+   * @throws LinkageError if Jackson or Netty is too old
+   */
   public void requireAll() {
     if (hasOldNetty) {
       throw new LinkageError(report());

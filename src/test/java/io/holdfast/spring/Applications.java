@@ -14,7 +14,11 @@ import org.springframework.core.env.StandardEnvironment;
 final class Applications implements AutoCloseable {
   private final Deque<AnnotationConfigApplicationContext> started = new ConcurrentLinkedDeque<>();
 
-  /** Without the variables and system properties of this machine. @param properties each as {@code name=value} */
+  /**
+   * Without the variables and system properties of this machine.
+   *
+   * @param properties each as {@code name=value}
+   */
   static StandardEnvironment environment(String... properties) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (String each : properties) {

@@ -84,7 +84,11 @@ final class PrivateHost implements HostProgram {
     stopRequested.tryComplete();
   }
 
-  /** Tells the program that nothing is left of this host. Blocks. @param failure null after an orderly stop */
+  /**
+   * Tells the program that nothing is left of this host. Blocks.
+   *
+   * @param failure null after an orderly stop
+   */
   void reportEnd(Throwable failure) {
     if (failure instanceof UsageException usage) {
       usage.lines().forEach(line -> append(LOG, "holdfast: " + line));

@@ -50,8 +50,8 @@ public record ProxyConversion(JavaType type, boolean takesListener, Function<Obj
     if (reference == null && copy == null) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " travels by reference, but this "
           + object.getClass().getName() + " is a local object. Only a listener can stay local: an argument whose "
-          + "methods all return void or Future<Void>. Otherwise pass a proxy. On a node with a host, share it with "
-          + "SharedVerticle; in any other client, offer its class with Workers "
+          + "methods all return void or Future<Void>. Otherwise pass a proxy. On a node of the cluster, share it with "
+          + "SharedVerticle; in a client of the bridge, offer its class with Workers "
           + "(docs/references.md#callbacks-that-return-a-value)");
     }
     return reference != null ? reference : copy.apply(object);
