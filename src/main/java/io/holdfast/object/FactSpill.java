@@ -132,8 +132,8 @@ public final class FactSpill {
         pager.requireReadable(loadedBytes);
       }
       Future<Void> read = load(missing);
-      if (live.object.serves || read.failed()) {
-        throw live.object.serves ? new PageFault(read) : new Pager.UnreadablePage(read.cause());
+      if (live.serves() || read.failed()) {
+        throw live.serves() ? new PageFault(read) : new Pager.UnreadablePage(read.cause());
       }
     }
   }
@@ -164,9 +164,9 @@ public final class FactSpill {
     }
     over.onComplete(done -> live.host.run(() -> {
       if (done.succeeded()) {
-        live.object.turn().next(then);
+        live.turn().next(then);
       } else {
-        live.host.clock().after(RETRY_MS, () -> live.object.turn().next(then));
+        live.host.clock().after(RETRY_MS, () -> live.turn().next(then));
       }
     }));
   }
@@ -281,7 +281,7 @@ public final class FactSpill {
         close();
       }
     }, writing);
-    if (!live.object.serves) {
+    if (!live.serves()) {
       written(some, made.get());
       return;
     }
@@ -316,7 +316,7 @@ public final class FactSpill {
   private void enterFile(SpillableFact one, SpillFile file, int position) {
     if (one.file == null) {
       needsNoWrite(one);
-      if (live.object.turn().isInBatch()) { // its undo may need the fact in the heap
+      if (live.turn().isInBatch()) { // its undo may need the fact in the heap
         loaded.add(one);
       } else {
         one.fact = null;

@@ -12,7 +12,9 @@ import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -103,6 +105,26 @@ final class LiveObject {
     } else {
       common.apply(fact);
     }
+  }
+
+  /** False while facts are replayed. */
+  boolean serves() {
+    return object.serves;
+  }
+
+  Turn turn() {
+    return object.turn();
+  }
+
+  /** How to put back what a {@link SharedObject#removal} describes. */
+  BooleanSupplier wayBack(Object removal) {
+    return object.removed(removal);
+  }
+
+  /** The reverse of {@link #wayBack}, for those ways that the type can express as facts. */
+  static Stream<Object> removals(List<BooleanSupplier> ways) {
+    return ways.stream().filter(SharedObject.Removal.class::isInstance)
+        .map(way -> ((SharedObject.Removal<?>) way).removed());
   }
 
   boolean hasEnded() {

@@ -241,8 +241,7 @@ final class ObjectSessions {
 
   /** What the type cannot express is lost with the host. */
   Removed removed(List<BooleanSupplier> ways) {
-    return new Removed(0, 0, ways.stream().filter(SharedObject.Removal.class::isInstance)
-        .map(way -> live.type.facts().encode(((SharedObject.Removal<?>) way).removed())).toList());
+    return new Removed(0, 0, LiveObject.removals(ways).map(live.type.facts()::encode).toList());
   }
 
   /**
@@ -283,7 +282,7 @@ final class ObjectSessions {
       return null;
     }
     List<BooleanSupplier> ways = new ArrayList<>();
-    removed.facts().forEach(fact -> ways.add(live.object.removed(live.type.facts().decode(fact))));
+    removed.facts().forEach(fact -> ways.add(live.wayBack(live.type.facts().decode(fact))));
     ofTurn.subList(Math.min(removed.from(), ofTurn.size()), Math.min(removed.from() + removed.count(), ofTurn.size()))
         .stream().filter(Objects::nonNull).forEach(ways::add);
     return ways;

@@ -223,13 +223,13 @@ public final class Pager {
       }
     }
     if (!reads.isEmpty()) {
-      throw live.object.serves ? new PageFault(Future.all(reads)) : new UnreadablePage(reads.get(0).cause());
+      throw live.serves() ? new PageFault(Future.all(reads)) : new UnreadablePage(reads.get(0).cause());
     }
   }
 
   /** Limits what one call reads. @param bytes of heap, beside the pages */
   void requireReadable(long bytes) {
-    if (live.object.serves && wantedBytes + bytes > MOST_WANTED_BYTES) {
+    if (live.serves() && wantedBytes + bytes > MOST_WANTED_BYTES) {
       throw new TooLarge("this call would read more of '" + live.name + "' from disk than fits into a quarter of the "
           + "heap; ask for less at once, take items out first, or give the host a larger heap (-Xmx)");
     }
@@ -271,7 +271,7 @@ public final class Pager {
 
   /** The same if the data is an answer, which the object keeps until its client has confirmed it. */
   public void requireHeapForAnswer() {
-    if (lacksHeap() && exceeds(live.object.turn().keptResults(), WINDOWS_OF_ANSWERS * windowBytes)) {
+    if (lacksHeap() && exceeds(live.turn().keptResults(), WINDOWS_OF_ANSWERS * windowBytes)) {
       throw noHeap("clients have not confirmed the items that they took from '" + live.name + "'",
           "Try again with fewer calls at once");
     }
@@ -328,7 +328,7 @@ public final class Pager {
           page.write(scratch);
         }
       }, writing);
-      if (live.object.serves) {
+      if (live.serves()) {
         writing.onSuccess(done -> live.host.run(this::write));
       }
     }
@@ -346,7 +346,7 @@ public final class Pager {
 
   /** @param before the last try of the same, or null: the operator hears only of the first failure in a row */
   private Future<Void> onDisk(DiskTask task, Future<Void> before, String failure, String advice) {
-    boolean serves = live.object.serves;
+    boolean serves = live.serves();
     boolean isNews = before == null || !before.failed();
     Executor thread = serves ? scratch.thread() : Runnable::run;
     Promise<Void> done = Promise.promise();
