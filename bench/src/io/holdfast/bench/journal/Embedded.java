@@ -2,9 +2,9 @@ package io.holdfast.bench.journal;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.object.HandoffBatch;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.object.loop.HandoffBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -44,7 +44,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TypedProxies;
 import io.holdfast.object.Failures;
-import io.holdfast.object.ManualLoop;
+import io.holdfast.object.loop.ManualLoop;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;

@@ -9,7 +9,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
-import io.holdfast.object.HandoffBatch;
+import io.holdfast.object.loop.HandoffBatch;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;

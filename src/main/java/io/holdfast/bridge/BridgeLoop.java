@@ -1,6 +1,6 @@
 package io.holdfast.bridge;
 
-import io.holdfast.object.HandoffBatch;
+import io.holdfast.object.loop.HandoffBatch;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.internal.ContextInternal;

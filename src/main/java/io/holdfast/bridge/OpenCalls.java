@@ -6,7 +6,7 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.model.Call;
-import io.holdfast.object.HandoffBatch;
+import io.holdfast.object.loop.HandoffBatch;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

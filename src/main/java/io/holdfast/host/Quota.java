@@ -2,7 +2,7 @@ package io.holdfast.host;
 
 import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
-import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -9,18 +9,22 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.object.ObjectOperations.BatchCall;
+import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.paging.PagedObject;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Several calls of one object in one turn: all take effect, or none. Facts are applied as in any turn while the type
  * says how each is undone ({@link SharedObject#undo}). When it does not say so of one, those before it are undone, and
  * all calls run again on a copy of the object. Only if they succeed there does the object itself get their facts.
  */
-final class CallBatch {
+@ApiStatus.Internal
+public final class CallBatch {
   static final int MOST_CALLS = 1_000;
   /** Facts of the snapshot that an object may have to be copied. */
   static final int MOST_COPIED_FACTS = 10_000;
@@ -44,7 +48,7 @@ final class CallBatch {
   }
 
   /** @throws BadArguments when the object takes no batch */
-  CallBatch(LiveObject live, Turn turn) {
+  public CallBatch(LiveObject live, Turn turn) {
     if (live.object instanceof UserObject<?> code) {
       throw code.takesNoBatch(live.name);
     }
@@ -82,7 +86,7 @@ final class CallBatch {
   }
 
   /** From now on, what the present call does is part of the batch. */
-  void begin() {
+  public void begin() {
     live.object.catchUp(); // what is due by now is not the batch's, and is not undone with it
     turn.beginUndoable();
     turn.batch(this);
@@ -94,7 +98,7 @@ final class CallBatch {
    * @param done how many calls of the batch have run
    * @param passedOn whether a later call of the batch gets its result
    */
-  Value run(BatchCall call, int done, boolean passedOn) throws Throwable {
+  public Value run(BatchCall call, int done, boolean passedOn) throws Throwable {
     BatchStep step = step(call, passedOn);
     requireTimeAndMemory(done, step.operation());
     Value result = null;
@@ -130,7 +134,7 @@ final class CallBatch {
   }
 
   /** @throws TooLarge when a batch cannot have so many calls */
-  static void requireFew(int calls) {
+  public static void requireFew(int calls) {
     if (calls > MOST_CALLS) {
       throw new TooLarge("a batch has at most " + MOST_CALLS + " calls, not " + calls + "; send several");
     }
@@ -184,7 +188,7 @@ final class CallBatch {
   }
 
   /** @throws TooLarge when the results weigh too much with this one */
-  static long weightWith(Value result, long before) {
+  public static long weightWith(Value result, long before) {
     long weight = before + Weight.of(List.of(result), HEAVIEST_RESULTS);
     if (weight >= HEAVIEST_RESULTS) {
       throw new TooLarge("the results of the batch take more than " + HEAVIEST_RESULTS + " bytes up to here, the "
@@ -281,12 +285,12 @@ final class CallBatch {
 
   // ---------------------------------------------------------------- failures
 
-  static String place(int index, int size, String operation) {
+  public static String place(int index, int size, String operation) {
     return "call " + (index + 1) + " of " + size + " of the batch, '"
         + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…") + "': ";
   }
 
-  static HoldfastException prefixed(String place, HoldfastException failure) {
+  public static HoldfastException prefixed(String place, HoldfastException failure) {
     return failure instanceof Failed failed
         ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack(), null,
             failed.superclasses(), failed.attributes())

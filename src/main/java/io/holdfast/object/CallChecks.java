@@ -13,6 +13,10 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.UserObject.Replay;
+import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.session.KeptFailures;
+import io.holdfast.object.session.ObjectSession;
+import io.holdfast.object.session.ObjectSessions;
 import io.vertx.core.Future;
 import java.util.Optional;
 

@@ -7,6 +7,8 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.object.session.ObjectSession;
+import io.holdfast.object.session.ObjectSessions;
 import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;

@@ -8,6 +8,10 @@ import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.CommonFact.Dated;
 import io.holdfast.journal.format.CommonFact.DatedKey;
 import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.paging.PagedObject;
+import io.holdfast.object.paging.Pager;
+import io.holdfast.object.quota.Footprint;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
@@ -18,26 +22,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * What all the classes that run one object share: its name, type, state and host, and whether it can still run calls.
  */
-final class LiveObject {
+@ApiStatus.Internal
+public final class LiveObject {
   private static final Logger log = LoggerFactory.getLogger(LiveObject.class);
 
-  final String name;
+  public final String name;
   /** Tells the object from earlier objects of the same name. */
-  final long incarnation;
-  volatile ObjectType type; // a standing object has the operations of its present instance
-  final ObjectOptions options;
-  final SharedObject<?> object;
+  public final long incarnation;
+  public volatile ObjectType type; // a standing object has the operations of its present instance
+  public final ObjectOptions options;
+  public final SharedObject<?> object;
   final CommonState common = new CommonState();
-  final ObjectEnvironment host;
+  public final ObjectEnvironment host;
   /** Null if all its state stays in the heap. */
-  final Pager pager;
-  Footprint footprint; // null unless the object counts for a quota
+  public final Pager pager;
+  public Footprint footprint; // null unless the object counts for a quota
   volatile Supplier<String> refusalAsLargest; // see ObjectVerticle.refuseGrowth
   private final Consumer<HoldfastException> breakOff;
   private long progress; // when it was last looked at, see Use
@@ -61,7 +67,7 @@ final class LiveObject {
   }
 
   /** The facts of its type that give its state. {@link FactsOnDisk} stand for those that are not in the heap. */
-  Stream<?> snapshot() {
+  public Stream<?> snapshot() {
     return pager == null ? object.snapshot() : ((PagedObject) object).pagedSnapshot();
   }
 
@@ -108,31 +114,39 @@ final class LiveObject {
   }
 
   /** False while facts are replayed. */
-  boolean serves() {
+  public boolean serves() {
     return object.serves;
   }
 
-  Turn turn() {
+  public Turn turn() {
     return object.turn();
   }
 
+  public long itemCount() {
+    return object.itemCount();
+  }
+
+  public void catchUp() {
+    object.catchUp();
+  }
+
   /** How to put back what a {@link SharedObject#removal} describes. */
-  BooleanSupplier wayBack(Object removal) {
+  public BooleanSupplier wayBack(Object removal) {
     return object.removed(removal);
   }
 
   /** The reverse of {@link #wayBack}, for those ways that the type can express as facts. */
-  static Stream<Object> removals(List<BooleanSupplier> ways) {
+  public static Stream<Object> removals(List<BooleanSupplier> ways) {
     return ways.stream().filter(SharedObject.Removal.class::isInstance)
         .map(way -> ((SharedObject.Removal<?>) way).removed());
   }
 
-  boolean hasEnded() {
+  public boolean hasEnded() {
     return whyEnded != null;
   }
 
   /** What every later call fails with; null while calls can run. */
-  HoldfastException whyEnded() {
+  public HoldfastException whyEnded() {
     return whyEnded;
   }
 
@@ -151,7 +165,7 @@ final class LiveObject {
   }
 
   /** Whether {@link #requireRoomToGrow} would refuse for lack of memory. */
-  boolean isShortOfMemory() {
+  public boolean isShortOfMemory() {
     Supplier<String> asLargest = refusalAsLargest;
     return asLargest != null && asLargest.get() != null || host.shortOfMemory();
   }
@@ -177,7 +191,7 @@ final class LiveObject {
   }
 
   /** @throws HoldfastException when the object has ended, perhaps in this turn, so that nothing may go on */
-  void requireAlive() {
+  public void requireAlive() {
     if (whyEnded != null) {
       throw whyEnded;
     }

@@ -10,6 +10,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.object.batch.JointTurn;
 import io.holdfast.object.reference.ReferenceHost;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;

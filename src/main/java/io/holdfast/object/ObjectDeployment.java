@@ -1,6 +1,8 @@
 package io.holdfast.object;
 
 import io.holdfast.object.instance.PlainObject;
+import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.object.loop.ContextActivity;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.object.quota.HeapEstimate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Iterator;

@@ -12,18 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The options of one object: those that it was made with, and their changes. The earlier values are part of the state,
  * because programs and {@code --declare} go on to ask for the object with them.
  */
-final class ObjectOptions {
+@ApiStatus.Internal
+public final class ObjectOptions {
   /** So many of the latest changes are remembered. */
   static final int MOST_CHANGES = 16;
 
   private final ObjectType type;
   /** As the record of the object's creation has them, with the {@link HostNotes}. */
-  final DictValue atCreation;
+  public final DictValue atCreation;
   private volatile List<OptionsChanged> changes = List.of(); // the latest last; readable on any thread
 
   ObjectOptions(ObjectType type, DictValue atCreation) {

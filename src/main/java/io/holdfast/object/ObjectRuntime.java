@@ -25,7 +25,18 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.object.batch.BatchMember;
+import io.holdfast.object.batch.JoinCall;
 import io.holdfast.object.instance.PlainObject;
+import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.paging.Pager;
+import io.holdfast.object.quota.Footprint;
+import io.holdfast.object.quota.HeapEstimate;
+import io.holdfast.object.quota.QuotaAccount;
+import io.holdfast.object.session.ObjectSession;
+import io.holdfast.object.session.ObjectSessions;
+import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.session.SessionNotes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -60,7 +71,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private static final Logger log = LoggerFactory.getLogger(ObjectRuntime.class);
 
   /** The place of an object that nobody uses. */
-  static final int NOT_IN_USE = -1;
+  public static final int NOT_IN_USE = -1;
 
   /** Under overload, each call begins just before its deadline. Without more time, all would end as Unknown. */
   private static final long LATE_START_MS = 250;
@@ -83,7 +94,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private final Expiry expiry;
   private final boolean tracksUse; // only anonymous objects are dropped when idle
   private long lastCallMs;
-  int placeInUse = NOT_IN_USE; // among the objects in use of its event loop
+  public int placeInUse = NOT_IN_USE; // among the objects in use of its event loop
   private volatile boolean closed; // ended for good, as a broken object is not until it is dropped
 
   public ObjectRuntime(String name, long incarnation, ObjectType type, DictValue options, SharedObject<?> object,
@@ -511,7 +522,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   // ---------------------------------------------------------------- who uses it
 
   /** Whether somebody holds it or waits for it, or it has something to take. */
-  boolean isInUse() {
+  public boolean isInUse() {
     return parked.count() > 0 || object.isInUse();
   }
 
@@ -553,7 +564,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   /** @param most how many holdings to list */
-  UsedObject used(int most) {
+  public UsedObject used(int most) {
     return live.used(parked, most);
   }
 

@@ -9,6 +9,8 @@ import io.holdfast.model.ClientId;
 import io.holdfast.model.Guard;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.object.session.ObjectSession;
+import io.holdfast.object.session.ObjectSessions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.model.Call;
+import io.holdfast.object.batch.JoinCall;
+import io.holdfast.object.session.SessionNotes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -15,6 +15,9 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.marks.Bookkeeping;
+import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.session.ObjectSessions;
+import io.holdfast.object.session.SessionNotes;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
@@ -27,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The turn that is running, from top to bottom:
@@ -40,7 +44,8 @@ import java.util.stream.Stream;
  *
  * <p>One instance serves all turns of an object.
  */
-final class Turn {
+@ApiStatus.Internal
+public final class Turn {
   private static final int USUAL_FACTS = 6;
 
   private final LiveObject live;
@@ -143,7 +148,7 @@ final class Turn {
   }
 
   /** What the body commits is committed by this call. */
-  void inNameOf(Call call, Runnable body) {
+  public void inNameOf(Call call, Runnable body) {
     Call before = current;
     current = call;
     try {
@@ -172,12 +177,12 @@ final class Turn {
     return hasParked;
   }
 
-  boolean isInBatch() {
+  public boolean isInBatch() {
     return batch != null;
   }
 
   /** From now on the operations of a batch run; null for an end of that. */
-  void batch(CallBatch running) {
+  public void batch(CallBatch running) {
     batch = running;
   }
 
@@ -293,7 +298,7 @@ final class Turn {
     lossesBefore = losses == null ? 0 : losses.size();
   }
 
-  void endUndoable() {
+  public void endUndoable() {
     undoable = null;
     undos = null;
     removed = null;
@@ -339,18 +344,18 @@ final class Turn {
   }
 
   /** Whether the caller gets something that the object has no more, and that can be put back. */
-  boolean hasRemoved() {
+  public boolean hasRemoved() {
     return removed != null;
   }
 
   /** The call that runs has removed something from another object: the caller has to confirm the answer. */
-  void removedElsewhere() {
+  public void removedElsewhere() {
     removed = removed == null ? new ArrayList<>(0) : removed;
     removedInBatch = true;
   }
 
   /** Undoes the facts, the last one first. @throws HoldfastException when that fails, which breaks the object */
-  void undo() {
+  public void undo() {
     List<Runnable> all = undos;
     undos = null;
     removed = null;
@@ -447,7 +452,7 @@ final class Turn {
   }
 
   /** Answers the call with the result, or with the failure unless that is null. A repeat gets the same answer. */
-  void finish(Call call, Value result, HoldfastException failure) {
+  public void finish(Call call, Value result, HoldfastException failure) {
     boolean toConfirm = removed != null && failure == null && call.confirms();
     if (removed != null && call.removals() != null) {
       call.removals().addAll(removed);
@@ -508,7 +513,7 @@ final class Turn {
   }
 
   /** What the journal has to keep of the turn; null for nothing. */
-  TurnRecord record() {
+  public TurnRecord record() {
     return facts.isEmpty() && notes.isEmpty() ? null : new TurnRecord(live.name, live.incarnation,
         factNumber - facts.size() + 1, facts, live.type.facts(), notes.sessions(), notes.answers(), stamp);
   }
@@ -533,7 +538,7 @@ final class Turn {
   }
 
   /** As {@link #close}, when the record has gone to the journal as a part of a batch. @param record null for none */
-  void closeWith(TurnRecord record, Future<Void> kept) {
+  public void closeWith(TurnRecord record, Future<Void> kept) {
     if (record != null) {
       forgetFacts();
       appended(record, kept);
@@ -574,7 +579,7 @@ final class Turn {
   }
 
   /** See {@link ObjectSessions#keptResults}. */
-  Stream<Value> keptResults() {
+  public Stream<Value> keptResults() {
     return sessions.keptResults();
   }
 
@@ -626,7 +631,7 @@ final class Turn {
   }
 
   /** Completes when the facts of all turns before are kept. */
-  Future<Void> lastKept() {
+  public Future<Void> lastKept() {
     return lastKept;
   }
 
@@ -653,7 +658,7 @@ final class Turn {
   }
 
   /** Runs the body as a turn of its own, or queues it. */
-  void next(Runnable body) {
+  public void next(Runnable body) {
     inTurn.accept(body);
   }
 

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.call.CallSpan;
+import io.holdfast.object.session.KeptFailures;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -13,6 +13,8 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.TypedProxies;
+import io.holdfast.object.loop.ManualLoop;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;

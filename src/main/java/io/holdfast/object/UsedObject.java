@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Trace;

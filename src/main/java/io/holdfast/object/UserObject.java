@@ -12,6 +12,10 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.object.loop.OperationContext;
+import io.holdfast.object.monitor.RunningCall;
+import io.holdfast.object.paging.PageFault;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.value.RefValue;
@@ -66,7 +70,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return result == PlainMethod.ITSELF ? ownReference() : operation.resultValue(result);
   }
 
-  protected final RefValue ownReference() {
+  public final RefValue ownReference() {
     LiveObject live = turn().live();
     return new RefValue(live.name, live.type.name(), live.incarnation);
   }
@@ -175,7 +179,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
   }
 
   /** The calls that wait for their turn, the next one first. */
-  protected final Stream<Queued> queued() {
+  public final Stream<Queued> queued() {
     return turn().turns().calls();
   }
 
@@ -199,16 +203,16 @@ public abstract class UserObject<F> extends SharedObject<F> {
     turn().live().requireReadable(fact);
   }
 
-  protected final ObjectEnvironment host() {
+  public final ObjectEnvironment host() {
     return turn().live().host;
   }
 
-  protected final String objectName() {
+  public final String objectName() {
     return turn().live().name;
   }
 
   /** The name of an anonymous object is a capability, so a log gets only its type. */
-  protected final String loggedName() {
+  public final String loggedName() {
     return Names.isAnonymous(objectName()) ? "~" + ownReference().type() : objectName();
   }
 
@@ -251,7 +255,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
   }
 
   /** The call whose Future is awaited, and which holds the turn; null if there is none. */
-  protected final Call awaitedCall() {
+  public final Call awaitedCall() {
     return turn().turns().pending();
   }
 

@@ -1,15 +1,18 @@
 package io.holdfast.object;
 
 import io.holdfast.model.Call;
+import io.holdfast.object.session.ObjectSession;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One parked caller. It is linked into its line and into its session, so that it can leave from the middle at no cost.
  */
-final class Waiter<T> {
+@ApiStatus.Internal
+public final class Waiter<T> {
   private final WaitLine line;
   private final Call call;
   private final BooleanSupplier ready;
@@ -30,8 +33,8 @@ final class Waiter<T> {
   boolean endsAtDeadline;
   boolean isUndoable; // its facts are undone if the caller cannot receive the result
   ObjectSession session; // null when it has none
-  Waiter<?> previousOfSession;
-  Waiter<?> nextOfSession;
+  public Waiter<?> previousOfSession;
+  public Waiter<?> nextOfSession;
 
   /**
    * @param otherwise the answer when the wait is over; what it throws is the failure
@@ -50,7 +53,7 @@ final class Waiter<T> {
     return promise.future();
   }
 
-  Call call() {
+  public Call call() {
     return call;
   }
 

@@ -7,21 +7,17 @@ package io.holdfast.object;
 /*
  * For those who change this package. These notes stay out of the published Javadoc.
  *
+ * This package has the API, and the turn with all that reaches into SharedObject and WaitLine: users extend and call
+ * these, so their inner members cannot be public. The sub-packages use this package, and have no cycles among them.
+ *
  * CALLS
  *
  * - Callers are served in order of arrival. If a waiting caller needs more than is available, the callers behind it
  *   wait too.
- * - Repeats. An object keeps the answer of each call that made facts, until the client's watermark
- *   (docs/architecture.md) has passed the call. A repeat gets that answer, or joins the
- *   original call if that is still waiting. A repeated read runs again. Calls that create or drop objects are
- *   remembered by the session. In a cluster, the original may arrive after its repeat. So a call that may be a repeat
- *   stores its answer even if it changes nothing (Call.mayHaveCopies).
  * - A batch is one turn, in which the clock stands still. If a call fails, the facts are undone in reverse order
  *   (UndoLog), and nothing reaches the journal. So whatever an undone operation leaves behind, such as a timer, must
  *   have no effect. If a type cannot undo its facts, the batch runs on a copy of the object, whose state may have at
  *   most 10,000 facts.
- * - A batch over several objects is a JointTurn and one record. The objects join it in the order of their names, so
- *   batches cannot deadlock.
  * - An object removes nothing that its caller cannot receive. If the result does not fit the caller's frame or Java
  *   class (Call.refusalOf), the facts are undone. A remote Java client can check the class only after it has the
  *   answer. If the result does not fit, it calls put_back.
@@ -34,9 +30,6 @@ package io.holdfast.object;
  * - When a session ends, facts release its locks, permits and leased items, and its parked calls end.
  * - A client without a connection is given nothing. Its parked calls keep their places, but the callers behind them are
  *   served meanwhile (WaitLine.setAside).
- * - A removed item can go back until its answer is confirmed. The object keeps the facts that restore the item
- *   (SharedObject.removal), also in snapshots. It takes the item back if the session ends before the confirmation.
- *   After a batch, each object does this for the items that the batch has not passed on to a later call.
  * - The highest fencing token that an object has seen is a CommonFact. It stays raised even if the guarded operation
  *   fails, and parked calls with a lower token are refused. docs/architecture.md says where tokens come
  *   from.

@@ -10,7 +10,7 @@ import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.Clock;
-import io.holdfast.object.HandoffBatch;
+import io.holdfast.object.loop.HandoffBatch;
 import io.holdfast.pickle.MalformedPickle;
 import io.holdfast.pickle.PickleLimits;
 import io.holdfast.pickle.PickleWriter;

@@ -8,7 +8,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
-import io.holdfast.object.ManualLoop;
+import io.holdfast.object.loop.ManualLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;

@@ -28,7 +28,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.TypedProxies;
-import io.holdfast.object.ManualLoop;
+import io.holdfast.object.loop.ManualLoop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;

@@ -1,6 +1,6 @@
 package io.holdfast.kit;
 
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

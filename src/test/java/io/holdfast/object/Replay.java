@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;

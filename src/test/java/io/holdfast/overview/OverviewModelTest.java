@@ -8,7 +8,7 @@ import io.holdfast.kit.ObjectKit;
 import io.holdfast.model.ClientId;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;

@@ -78,7 +78,7 @@ public final class PlantedBugsTest {
     KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN(CALLS, "host.objects.Partition",
         "objects.disown(index, reason)",
         "Future.succeededFuture()", ""),
-    FORGETS_ANSWERS_WITH_THE_LEADER(CALLS, "object.ObjectSessions",
+    FORGETS_ANSWERS_WITH_THE_LEADER(CALLS, "object.session.ObjectSessions",
         "session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));", "",
         "ran"),
     REPEATS_A_CALL_WITHOUT_A_NUMBER(CALLS, "host.cluster.Forwarder",

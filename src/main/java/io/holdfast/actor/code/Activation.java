@@ -5,7 +5,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.TraceContext;
-import io.holdfast.object.OperationContext;
+import io.holdfast.object.loop.OperationContext;
 import org.jetbrains.annotations.ApiStatus;
 
 /**

@@ -10,7 +10,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.object.CallbackOrder;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.system.OwnThreads;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;

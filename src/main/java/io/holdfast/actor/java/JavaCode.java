@@ -32,7 +32,7 @@ import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.call.RequestResults;
-import io.holdfast.object.CallbackOrder;
+import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;

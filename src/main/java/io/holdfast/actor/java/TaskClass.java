@@ -24,7 +24,7 @@ import io.holdfast.model.binding.CallSchemas;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.object.Failures;
-import io.holdfast.object.OperationContext;
+import io.holdfast.object.loop.OperationContext;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Strictness;

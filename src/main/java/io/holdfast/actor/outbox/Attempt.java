@@ -24,7 +24,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Author;
 import io.holdfast.model.call.RequestResults;
 import io.holdfast.model.call.Sender;
-import io.holdfast.object.KeptFailures;
+import io.holdfast.object.session.KeptFailures;
 import org.jetbrains.annotations.ApiStatus;
 
 /** One attempt of the {@link MessageRelay} to deliver a message. */

@@ -15,7 +15,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.Backoff;
 import io.vertx.core.Future;

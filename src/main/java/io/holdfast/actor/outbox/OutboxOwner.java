@@ -4,7 +4,7 @@ import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.TraceContext;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.types.pool.WorkerReports;
 import io.holdfast.value.Value;

@@ -5,7 +5,7 @@ import io.holdfast.actor.rate.Pacer;
 import io.holdfast.actor.rate.Pacer.PaceAnswer;
 import io.holdfast.actor.rate.RateRule;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

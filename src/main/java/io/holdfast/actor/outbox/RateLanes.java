@@ -6,7 +6,7 @@ import io.holdfast.actor.rate.Pacer.PaceAnswer;
 import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.vertx.core.AsyncResult;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -30,7 +30,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.system.Backoff;
 import io.holdfast.types.pool.WorkerReports;
 import io.holdfast.value.Value;

@@ -12,7 +12,7 @@ import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.object.StallWatch;
+import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.vertx.core.Future;

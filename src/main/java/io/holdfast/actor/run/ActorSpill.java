@@ -9,7 +9,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.NeededAnswers;
+import io.holdfast.object.session.NeededAnswers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

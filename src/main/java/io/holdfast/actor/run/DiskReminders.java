@@ -5,7 +5,7 @@ import io.holdfast.actor.store.ActorFile;
 import io.holdfast.actor.store.ActorFile.Due;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectOperations;
-import io.holdfast.object.RunningCall;
+import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

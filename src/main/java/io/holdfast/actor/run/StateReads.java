@@ -15,7 +15,7 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -7,7 +7,7 @@ import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StateNumbers.NumberedState;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;

@@ -6,7 +6,7 @@ import io.holdfast.actor.outbox.Senders;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFile;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.model.marks.Bookkeeping;
-import io.holdfast.object.WallClockWatch;
+import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.overview.PastTurn.PastReminder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -2,7 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

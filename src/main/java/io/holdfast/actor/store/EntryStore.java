@@ -6,7 +6,7 @@ import io.holdfast.actor.store.SpaceChanges.FewChanges;
 import io.holdfast.actor.store.SpaceChanges.ManyChanges;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
-import io.holdfast.object.Loop;
+import io.holdfast.object.loop.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.ActorPart;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
-import io.holdfast.object.UnfitStates;
+import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.overview.VersionUse;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.holdfast.host.monitor;
 
 import io.holdfast.error.ErrorCode;
 import io.holdfast.host.HostOperations.OperationStats;
-import io.holdfast.object.CallMeter;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -7,7 +7,7 @@ import io.holdfast.journal.JournalLoad;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.system.StopSteps;
 import io.vertx.core.Future;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.host.Quota;
-import io.holdfast.object.QuotaAccount;
-import io.holdfast.object.QuotaAccount.Used;
+import io.holdfast.object.quota.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount.Used;
 import io.holdfast.overview.QuotaUse;
 import java.util.Collection;
 import java.util.Collections;

@@ -10,7 +10,7 @@ import io.holdfast.host.session.SessionMessages.Checked;
 import io.holdfast.host.session.SessionMessages.Described;
 import io.holdfast.host.session.SessionMessages.Enlisted;
 import io.holdfast.object.Clock;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -20,7 +20,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.BusCall;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.Value;
 import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;

@@ -9,7 +9,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.call.Sender;
-import io.holdfast.object.SessionLedger.Client;
+import io.holdfast.object.session.SessionLedger.Client;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -6,7 +6,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.Value;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;

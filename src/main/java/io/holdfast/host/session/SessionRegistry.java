@@ -9,7 +9,7 @@ import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.call.Sender;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.wire.LruMap;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.object.ContextActivity;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.instance.IdleRounds.Urgency;
+import io.holdfast.object.loop.ContextActivity;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

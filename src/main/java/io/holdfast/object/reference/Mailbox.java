@@ -2,7 +2,7 @@ package io.holdfast.object.reference;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StateJson;
 import io.holdfast.value.Value;

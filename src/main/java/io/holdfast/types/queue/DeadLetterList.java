@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactPage;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.FactPage;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.types.queue.QueueFact.Buried;
 import io.holdfast.types.queue.QueueFact.DeadJob;
@@ -280,7 +280,7 @@ final class DeadLetterList {
     return Stream.ofNullable(latestRead).map(page -> page.stored);
   }
 
-  /** See {@link io.holdfast.object.PagedObject#pagesWithRemoved}. */
+  /** See {@link io.holdfast.object.paging.PagedObject#pagesWithRemoved}. */
   void pagesWithRemoved(BiConsumer<FactPage, BitSet> taker) {
     pages().filter(page -> !page.isWhole()).forEach(page -> taker.accept(page.stored, page.neededFacts()));
   }
@@ -313,7 +313,7 @@ final class DeadLetterList {
     return pages().mapToLong(page -> page.stored.fileBytes()).sum();
   }
 
-  /** See {@link io.holdfast.object.PagedObject#pagedSnapshot}. */
+  /** See {@link io.holdfast.object.paging.PagedObject#pagedSnapshot}. */
   Stream<Object> snapshot() {
     return Stream.concat(pages().flatMap(DeadLetterPage::snapshot),
         all.unpaged.values().stream().flatMap(Letter::facts));

@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactPage;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.FactPage;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.types.queue.DeadLetterList.Letter;
 import io.holdfast.types.queue.QueueFact.Buried;
 import io.holdfast.types.state.UndoLog;

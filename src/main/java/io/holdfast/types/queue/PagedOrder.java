@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactPage;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.FactPage;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.state.UndoLog;
 import io.holdfast.value.Value;
@@ -297,7 +297,7 @@ final class PagedOrder implements QueueOrder {
     return true;
   }
 
-  /** See {@link io.holdfast.object.PagedObject#pagesWithRemoved}. */
+  /** See {@link io.holdfast.object.paging.PagedObject#pagesWithRemoved}. */
   void pagesWithRemoved(BiConsumer<FactPage, BitSet> taker) {
     pages.forEach(page -> page.neededUnlessAll().ifPresent(needed -> taker.accept(page.stored, needed)));
   }

@@ -2,7 +2,7 @@ package io.holdfast.types.queue;
 
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.overview.Use;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.types.queue.DeadLetterList.Letter;

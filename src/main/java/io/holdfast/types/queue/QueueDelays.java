@@ -1,9 +1,9 @@
 package io.holdfast.types.queue;
 
 import io.holdfast.model.JavaValues;
-import io.holdfast.object.FactSpill;
 import io.holdfast.object.KeptTimes;
-import io.holdfast.object.SpillableFact;
+import io.holdfast.object.paging.FactSpill;
+import io.holdfast.object.paging.SpillableFact;
 import io.holdfast.types.queue.QueueFact.HeldBack;
 import io.holdfast.types.state.BuiltInObject;
 import io.holdfast.types.state.TimedState;

@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactSpill;
-import io.holdfast.object.SpillableFact;
+import io.holdfast.object.paging.FactSpill;
+import io.holdfast.object.paging.SpillableFact;
 import io.holdfast.types.queue.QueueFact.Erred;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.types.state.UndoLog;

@@ -1,6 +1,6 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactPage;
+import io.holdfast.object.paging.FactPage;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.state.UndoLog;
@@ -82,7 +82,7 @@ interface QueueOrder {
 
   // ---------------------------------------------------------------- for an order with items on disk
 
-  /** As {@link #inOrder}; see {@link io.holdfast.object.PagedObject#pagedSnapshot}. */
+  /** As {@link #inOrder}; see {@link io.holdfast.object.paging.PagedObject#pagedSnapshot}. */
   default Stream<?> snapshot() {
     return inOrder();
   }

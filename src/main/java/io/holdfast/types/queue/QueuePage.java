@@ -1,9 +1,9 @@
 package io.holdfast.types.queue;
 
 import io.holdfast.model.JavaValues;
-import io.holdfast.object.FactPage;
-import io.holdfast.object.PagedObject;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.FactPage;
+import io.holdfast.object.paging.PagedObject;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.state.UndoLog;
 import io.holdfast.value.Value;

@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.object.FactSpill;
-import io.holdfast.object.Pager;
+import io.holdfast.object.paging.FactSpill;
+import io.holdfast.object.paging.Pager;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.queue.DeadLetterList.Letter;
@@ -227,7 +227,7 @@ final class QueueState {
     reorder(kind, kind);
   }
 
-  /** See {@link io.holdfast.object.PagedObject#arrangePages}. */
+  /** See {@link io.holdfast.object.paging.PagedObject#arrangePages}. */
   void arrangePages() {
     deadLetters.arrange();
     if (items.arrange() || pager.hasOthersInHeap()) {

@@ -9,7 +9,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.Clock;
-import io.holdfast.object.WallClockWatch;
+import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.types.SharedSchedule.Missed;
 import io.holdfast.types.schedule.ScheduleFact.Began;

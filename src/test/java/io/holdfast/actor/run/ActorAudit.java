@@ -17,7 +17,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.TaskUse;
 import io.holdfast.schema.IndexSchema;

@@ -10,7 +10,7 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
-import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryStore.Space;
-import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.quota.QuotaAccount;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import io.holdfast.actor.code.ValueBatch.BatchConverter;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.host.link.Scheduler;
-import io.holdfast.object.ManualLoop;
+import io.holdfast.object.loop.ManualLoop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.time.Duration;

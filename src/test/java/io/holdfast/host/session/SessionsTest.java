@@ -18,7 +18,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.object.SessionLedger;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

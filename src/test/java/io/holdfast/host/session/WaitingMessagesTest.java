@@ -8,7 +8,7 @@ import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.model.call.Sender;
-import io.holdfast.object.NeededAnswers;
+import io.holdfast.object.session.NeededAnswers;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.stream.LongStream;
