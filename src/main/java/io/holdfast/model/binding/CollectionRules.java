@@ -91,7 +91,7 @@ final class CollectionRules {
   }
 
   private static boolean isOurs(Class<?> type) {
-    return type.getPackage() == CollectionRules.class.getPackage();
+    return type.getPackage() == SortedParts.class.getPackage(); // which has all our maps and sets
   }
 
   /** Returns the fields that a user's class adds to a collection or map of the JDK, whether abstract or finished. */

@@ -282,8 +282,8 @@ public final class HiddenProperties {
       return value;
     }
     Class<?> raw = type.getRawClass();
-    Class<?> record = !SealedConversion.isOne(raw) ? raw : JavaSchemas.recordsOf(raw)
-        .filter(each -> JavaSchemas.tagOf(each).equals(dict.entries().get(SealedConversion.TYPE)))
+    Class<?> record = !SealedConversion.isOne(raw) ? raw : SealedConversion.recordsOf(raw)
+        .filter(each -> SealedConversion.tagOf(each).equals(dict.entries().get(SealedConversion.TYPE)))
         .findAny().orElse(raw);
     if (!record.isRecord() || JacksonMarks.areOn(record)) {
       return value;

@@ -223,10 +223,10 @@ public class JavaSchemas {
     } else if (type.isContainerType()) {
       return container(type);
     } else if (SealedConversion.isOne(raw)) {
-      Set<Value> tags = recordsOf(raw).map(JavaSchemas::tagOf).collect(Collectors.toSet());
-      recordsOf(raw).forEach(each -> formerNames(each.getAnnotation(Formerly.class), Names::snakeCase, tags,
-          raw.getName()));
-      return DictValue.of("anyOf", Value.list(recordsOf(raw)
+      List<Class<?>> records = SealedConversion.recordsOf(raw).toList();
+      Set<Value> tags = records.stream().map(SealedConversion::tagOf).collect(Collectors.toSet());
+      records.forEach(each -> formerNames(each.getAnnotation(Formerly.class), Names::snakeCase, tags, raw.getName()));
+      return DictValue.of("anyOf", Value.list(records.stream()
           .map(each -> reference(TYPES.constructSpecializedType(type, each), true)).toList()));
     }
     DataObjectConversion data = DataObjectConversion.isOne(raw) ? new DataObjectConversion(type) : null;
@@ -243,8 +243,9 @@ public class JavaSchemas {
     } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
       fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
     }
-    return object(fields, !hasTag ? Map.of() : Map.of(SealedConversion.TYPE, with(DictValue.of("const", tagOf(raw)),
-        "x-formerly", formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
+    return object(fields, !hasTag ? Map.of() : Map.of(SealedConversion.TYPE,
+        with(DictValue.of("const", SealedConversion.tagOf(raw)), "x-formerly",
+            formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
   }
 
   /** Returns the class of its {@code @JsonValue}, or null. */
@@ -286,15 +287,6 @@ public class JavaSchemas {
     ignoredMarks.retainAll(ignoredBefore);
     hasMarks = hadMarks;
     return with(ANY, "x-members", members);
-  }
-
-  static Value tagOf(Class<?> record) {
-    return Value.of(Names.snakeCase(record.getSimpleName()));
-  }
-
-  static Stream<Class<?>> recordsOf(Class<?> sealed) {
-    return sealed.isRecord() ? Stream.of(sealed)
-        : Arrays.stream(sealed.getPermittedSubclasses()).flatMap(JavaSchemas::recordsOf);
   }
 
   private DictValue constants(Class<?> type) {

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A sealed interface whose classes are records: the record's dict with one more entry, {@code type}, the record's name
@@ -50,13 +51,22 @@ final class SealedConversion implements Conversion {
         && !BeanReading.choosesItsClass(type) && !type.getRawClass().isAnnotationPresent(JsonDeserialize.class);
   }
 
+  static StringValue tagOf(Class<?> record) {
+    return new StringValue(Names.snakeCase(record.getSimpleName()));
+  }
+
+  static Stream<Class<?>> recordsOf(Class<?> sealed) {
+    return sealed.isRecord() ? Stream.of(sealed)
+        : Arrays.stream(sealed.getPermittedSubclasses()).flatMap(SealedConversion::recordsOf);
+  }
+
   private void add(JavaType type, Class<?> sealed, Conversions parts) {
     for (Class<?> permitted : sealed.getPermittedSubclasses()) {
       if (permitted.isSealed() && !permitted.isEnum()) {
         add(type, permitted, parts);
         continue;
       }
-      StringValue name = new StringValue(Names.snakeCase(permitted.getSimpleName()));
+      StringValue name = tagOf(permitted);
       JavaType member = TypeFactory.defaultInstance().constructSpecializedType(type, permitted);
       Conversion record = permitted.isRecord() ? parts.record(member) : bean(type, member, parts);
       if (permitted.isRecord() && Arrays.stream(permitted.getRecordComponents()).map(RecordComponent::getName)
