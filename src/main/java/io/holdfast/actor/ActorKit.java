@@ -39,7 +39,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TypedProxies;

@@ -2,7 +2,7 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.overview.StateTotals;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;

@@ -3,7 +3,7 @@ package io.holdfast.client;
 import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;

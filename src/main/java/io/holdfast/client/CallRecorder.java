@@ -4,7 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.binding.records.StoredRecords;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;

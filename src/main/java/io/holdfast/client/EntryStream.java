@@ -1,7 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;

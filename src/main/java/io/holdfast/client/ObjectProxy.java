@@ -12,7 +12,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
-import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.binding.records.StoredRecords;
 import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;

@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.overview.StateReader;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;

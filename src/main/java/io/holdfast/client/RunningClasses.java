@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 import io.holdfast.host.HostOperations;
-import io.holdfast.model.binding.ReadersClasses;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.ReadersClasses;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.schema.ClassSchema;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,8 +2,8 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ReadersClasses;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.ReadersClasses;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;

@@ -25,7 +25,7 @@ import io.holdfast.model.SharedType;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredState;

@@ -11,7 +11,7 @@ import io.holdfast.model.Formerly;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

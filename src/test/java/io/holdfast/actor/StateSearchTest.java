@@ -14,7 +14,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.Warnings;

@@ -14,7 +14,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.schema.forms.Decoder;

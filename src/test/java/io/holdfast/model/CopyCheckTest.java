@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateModel.Written;
-import io.holdfast.model.binding.CopyCheck;
+import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.vertx.core.buffer.Buffer;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.Conversions.TypeUse;
-import io.holdfast.model.binding.CopyCheck;
+import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.io.File;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.Closing;
 import io.holdfast.model.binding.EntryModel;
-import io.holdfast.model.binding.JavaSchemas;
+import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.types.SharedDict;

@@ -2,8 +2,8 @@ package io.holdfast.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.model.binding.ReadersClasses;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.ReadersClasses;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.ValueJson;
 import java.util.List;

@@ -20,7 +20,7 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.EntryModel;
 import io.holdfast.model.binding.RecordForm;
-import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.binding.records.StoredRecords;
 import io.holdfast.types.SharedValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.holdfast.model.Default;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.schemas.TypedReads;
 import io.holdfast.schema.forms.Canonical;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.schema.forms.Encoder;

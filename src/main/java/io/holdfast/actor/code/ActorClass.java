@@ -2,7 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.model.Call;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;

@@ -2,7 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;

@@ -2,7 +2,7 @@ package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.binding.ObjectContents;
+import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.object.Failures;
 import io.holdfast.schema.Strictness;
 import java.lang.reflect.Field;

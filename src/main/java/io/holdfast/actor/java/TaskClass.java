@@ -20,7 +20,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.object.Failures;

@@ -5,7 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.ObjectContents;
+import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.schema.Strictness;
 import io.vertx.core.Future;
 import java.io.Serializable;

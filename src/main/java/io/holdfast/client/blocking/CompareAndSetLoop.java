@@ -2,7 +2,7 @@ package io.holdfast.client.blocking;
 
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.UnknownFields;
+import io.holdfast.model.binding.schemas.UnknownFields;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;

@@ -9,7 +9,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
-import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.model.binding.records.StoredRecords;
 import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;

@@ -2,7 +2,7 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.host.objects.Partition;
 import io.holdfast.host.objects.RecipeOffer;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

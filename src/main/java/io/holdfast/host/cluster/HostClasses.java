@@ -1,7 +1,7 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;

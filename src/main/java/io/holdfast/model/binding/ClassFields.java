@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.IgnorePropertiesUtil;
+import io.holdfast.model.binding.beans.BeanConversion;
+import io.holdfast.model.binding.checks.ObjectContents;
+import io.holdfast.model.binding.records.RecordMapper;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -31,8 +34,8 @@ public final class ClassFields {
    * @param isMarked it is transient, or an annotation leaves it out
    * @param readers methods without parameters that may fill it if it is a cache
    */
-  record OneField(Field field, boolean isWritten, boolean isMarked, List<Method> readers) {
-    Object of(Object owner) {
+  public record OneField(Field field, boolean isWritten, boolean isMarked, List<Method> readers) {
+    public Object of(Object owner) {
       return read(field, owner);
     }
 
@@ -77,7 +80,7 @@ public final class ClassFields {
     return FLAT.get(record);
   }
 
-  static boolean hasCompilersEquals(Class<?> record) {
+  public static boolean hasCompilersEquals(Class<?> record) {
     return Arrays.stream(record.getDeclaredMethods()) // the compiler's equals() is final
         .allMatch(method -> !method.getName().equals("equals") || Modifier.isFinal(method.getModifiers()));
   }
@@ -87,7 +90,7 @@ public final class ClassFields {
     return FIELDS.get(type);
   }
 
-  static Object read(Field field, Object owner) {
+  public static Object read(Field field, Object owner) {
     try {
       return field.get(owner);
     } catch (IllegalAccessException e) {
@@ -95,7 +98,7 @@ public final class ClassFields {
     }
   }
 
-  static boolean isOfJava(Class<?> type) {
+  public static boolean isOfJava(Class<?> type) {
     return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
   }
 
@@ -112,7 +115,7 @@ public final class ClassFields {
   }
 
   /** Java's names of the properties that the mapper writes. */
-  static Set<String> writtenBy(ObjectMapper mapper, JavaType type) {
+  public static Set<String> writtenBy(ObjectMapper mapper, JavaType type) {
     SerializationConfig config = mapper.getSerializationConfig();
     BeanDescription described = config.introspect(type);
     JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(type.getRawClass(),

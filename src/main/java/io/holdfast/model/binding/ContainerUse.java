@@ -38,7 +38,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     return from -> new ContainerUse(container, false, false).apply(() -> conversion.apply(from));
   }
 
-  <T> T apply(Supplier<T> conversion) {
+  public <T> T apply(Supplier<T> conversion) {
     return with(this, conversion);
   }
 
@@ -62,14 +62,14 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
 
   // ---------------------------------------------------------------- for data objects
 
-  static void readInOtherForm(Object dataObject) {
+  public static void readInOtherForm(Object dataObject) {
     if (CURRENT.get() != null && !RecordForm.isTrial()) {
       READ_IN_OTHER_FORM.add(dataObject);
     }
   }
 
   /** Call it for each data object that is written. Once one has been stored again, it has the usual form. */
-  static boolean expectsOtherForm(Object dataObject) {
+  public static boolean expectsOtherForm(Object dataObject) {
     ContainerUse use = CURRENT.get();
     if (use == null || RecordForm.isTrial()) {
       return false;
@@ -81,21 +81,21 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
 
   // ---------------------------------------------------------------- for the outermost annotated record of a value
 
-  static boolean isConverting() {
+  public static boolean isConverting() {
     ContainerUse use = CURRENT.get();
     return use != null && use.container() != null && RecordForm.current() == RecordForm.ANNOTATED;
   }
 
-  static boolean keepsHiddenParts() {
+  public static boolean keepsHiddenParts() {
     return isConverting() && CURRENT.get().keepsHidden();
   }
 
   /** Notes that the container has a property which an annotation hides. */
-  static void foundHiddenPart() {
+  public static void foundHiddenPart() {
     WITH_HIDDEN_PARTS.put(CURRENT.get().container(), true);
   }
 
-  static Object read(Conversion type, Value stored, boolean mayBePlain) {
+  public static Object read(Conversion type, Value stored, boolean mayBePlain) {
     ContainerUse use = CURRENT.get();
     return use.insideRecord(() -> {
       Object record = type.toJava(stored);
@@ -113,7 +113,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     });
   }
 
-  static Value write(Conversion type, Object record, Consumer<Object> warnOfHiddenPart) {
+  public static Value write(Conversion type, Object record, Consumer<Object> warnOfHiddenPart) {
     ContainerUse use = CURRENT.get();
     return use.insideRecord(() -> {
       if (use.compares() && READ_AS_PLAIN.contains(record)) {

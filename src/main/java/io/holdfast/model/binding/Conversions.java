@@ -7,6 +7,12 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.Wait;
+import io.holdfast.model.binding.beans.BeanConversion;
+import io.holdfast.model.binding.beans.CopyWatch;
+import io.holdfast.model.binding.beans.DataObjectConversion;
+import io.holdfast.model.binding.records.AnnotatedRecord;
+import io.holdfast.model.binding.records.ImmutableRecord;
+import io.holdfast.model.binding.records.ReusingList;
 import io.holdfast.model.reference.ProxyConversion;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
@@ -67,7 +73,7 @@ public final class Conversions {
   private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
       BigInteger.class);
 
-  static final Set<Class<?>> TAKE_NONE = Set.of(Optional.class, OptionalInt.class, OptionalLong.class,
+  public static final Set<Class<?>> TAKE_NONE = Set.of(Optional.class, OptionalInt.class, OptionalLong.class,
       OptionalDouble.class, Wait.class);
 
   private final TypeUse use;
@@ -171,11 +177,11 @@ public final class Conversions {
   }
 
   /** Returns null unless the type is an Optional, an array, a map or a collection. */
-  Conversion container(JavaType type, Function<JavaType, Conversion> contents) {
+  public Conversion container(JavaType type, Function<JavaType, Conversion> contents) {
     return container(type, this::key, contents);
   }
 
-  Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys, Function<JavaType, Conversion> contents) {
+  public Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys, Function<JavaType, Conversion> contents) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
       return optional(contents.apply(type.containedTypeOrUnknown(0)));
@@ -225,7 +231,7 @@ public final class Conversions {
   }
 
   /** Returns null in place of a refusal, and still knows the types whose conversions are being made. */
-  Conversion orNull(Supplier<Conversion> attempt) {
+  public Conversion orNull(Supplier<Conversion> attempt) {
     Map<JavaType, Conversion> before = new HashMap<>(found);
     try {
       return attempt.get();
@@ -236,7 +242,7 @@ public final class Conversions {
     }
   }
 
-  void noteNewerKind() {
+  public void noteNewerKind() {
     hasNewerKinds = true;
   }
 
@@ -245,7 +251,7 @@ public final class Conversions {
     return hasNewerKinds;
   }
 
-  void noteSecondForm() {
+  public void noteSecondForm() {
     hasSecondForm = true;
   }
 
@@ -299,13 +305,13 @@ public final class Conversions {
   }
 
   /** Returns true if Jackson writes the objects of this class property by property. */
-  boolean isBean(JavaType type) {
+  public boolean isBean(JavaType type) {
     Conversion conversion = of(type);
     return (conversion instanceof ReferenceConversion reference ? reference.made : conversion)
         instanceof BeanConversion;
   }
 
-  Conversion key(JavaType type) {
+  public Conversion key(JavaType type) {
     Conversion key = of(type);
     if (Map.class.isAssignableFrom(type.getRawClass()) || type.getRawClass() == JsonObject.class
         || isBean(type) || !type.isEnumType() && DataObjectConversion.isOne(type.getRawClass())

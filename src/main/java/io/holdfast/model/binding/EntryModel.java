@@ -2,6 +2,9 @@ package io.holdfast.model.binding;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.binding.beans.HiddenProperties;
+import io.holdfast.model.binding.checks.CopyCheck;
+import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.Value;
 import java.math.BigDecimal;

@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An enum's constants as text: their names in lower case, {@code fifo}. Constants that differ only in case keep their
  * exact names, so each text means one constant. The names that Jackson's annotations give are read, too.
  */
-final class EnumConversion {
+@ApiStatus.Internal
+public final class EnumConversion {
   private EnumConversion() {
   }
 
@@ -43,7 +45,7 @@ final class EnumConversion {
   }
 
   /** The constants by the texts of their {@code @JsonProperty} and {@code @JsonAlias}. */
-  static Map<String, Object> annotatedNames(Class<?> type) {
+  public static Map<String, Object> annotatedNames(Class<?> type) {
     Map<String, Object> all = new LinkedHashMap<>();
     for (Object constant : type.getEnumConstants()) {
       try {

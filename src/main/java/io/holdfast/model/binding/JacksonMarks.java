@@ -33,7 +33,7 @@ public final class JacksonMarks {
   }
 
   /** Returns true if it is a record with an annotation that may change how it is written or read. */
-  static boolean areOn(Class<?> type) {
+  public static boolean areOn(Class<?> type) {
     return type.isRecord() && OF_RECORD.get(type);
   }
 
@@ -43,7 +43,7 @@ public final class JacksonMarks {
   }
 
   /** Returns true if a class or one of its supertypes has such an annotation. */
-  static boolean areInOrAbove(Class<?> type) {
+  public static boolean areInOrAbove(Class<?> type) {
     return !RemoteTypes.isOfJdk(type) && (annotations(type).anyMatch(JacksonMarks::matters)
         || Stream.of(type.getInterfaces()).anyMatch(each -> each.isAnnotationPresent(JsonTypeInfo.class))
         || areInOrAbove(type.getSuperclass()));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Converts a class of the JDK by way of a scalar that stands in for it, as text does for a {@code Path}. Reading a
@@ -33,13 +34,14 @@ import java.util.function.Function;
  *
  * @param read returns null, or throws, if the scalar stands for no object
  */
-record JdkConversion<T, S>(Class<T> type, Class<S> scalar, String expects, Function<T, S> write,
+@ApiStatus.Internal
+public record JdkConversion<T, S>(Class<T> type, Class<S> scalar, String expects, Function<T, S> write,
     Function<S, T> read) implements Conversion {
   /** Their objects are of subclasses that the JDK keeps to itself. */
   private static final List<Class<?>> ABSTRACT = List.of(Path.class, Charset.class, TimeZone.class);
 
   /** Returns null if the class has none. */
-  static JdkConversion<?, ?> of(Class<?> type) {
+  public static JdkConversion<?, ?> of(Class<?> type) {
     return switch (type.getName()) {
       case "java.util.BitSet" -> new JdkConversion<>(BitSet.class, byte[].class, "bytes, with the lowest bit first",
           BitSet::toByteArray, BitSet::valueOf);

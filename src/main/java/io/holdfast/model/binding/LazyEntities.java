@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Has Jackson write the entity behind a lazy proxy of Hibernate. It knows Hibernate's interfaces only by name. */
-final class LazyEntities extends BeanSerializerModifier {
+@ApiStatus.Internal
+public final class LazyEntities extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
   private static final ClassValue<Optional<Method>> INITIALIZER = new ClassValue<>() {
     @Override
@@ -33,12 +35,12 @@ final class LazyEntities extends BeanSerializerModifier {
     }
   };
 
-  static boolean isProxy(Class<?> type) {
+  public static boolean isProxy(Class<?> type) {
     return INITIALIZER.get(type).isPresent();
   }
 
   /** Returns the entity of a loaded proxy, and any other object as it is. */
-  static Object unwrap(Object object) {
+  public static Object unwrap(Object object) {
     return isProxy(object.getClass()) && !(Boolean) ask(object, "isUninitialized") ? ask(object, "getImplementation")
         : object;
   }

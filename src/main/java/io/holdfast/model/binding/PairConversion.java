@@ -8,11 +8,13 @@ import java.util.AbstractMap.SimpleEntry;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Converts a {@code Map.Entry} to a tuple of its key and its value, like an item of a dict in Python. */
-record PairConversion(Class<?> type, Conversion first, Conversion second) implements Conversion {
+@ApiStatus.Internal
+public record PairConversion(Class<?> type, Conversion first, Conversion second) implements Conversion {
   /** An entry class of a user or a library is left to Jackson. */
-  static boolean converts(Class<?> type, boolean reads) {
+  public static boolean converts(Class<?> type, boolean reads) {
     return reads ? type == Map.Entry.class || type == SimpleEntry.class || type == SimpleImmutableEntry.class
         : Map.Entry.class.isAssignableFrom(type)
             && (type.getName().startsWith("java.") || type.getName().startsWith("jdk."));

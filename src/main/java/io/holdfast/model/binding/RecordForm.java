@@ -73,31 +73,31 @@ public enum RecordForm {
   }
 
   /** Whether a data object or a publisher with getters is an ordinary bean, as before version 0.8. */
-  static boolean prefersGetters() {
+  public static boolean prefersGetters() {
     return PREFERS_GETTERS;
   }
 
   /** Whether a data object has only the entries of its getters in this form. */
-  boolean hasOnlyGetters() {
+  public boolean hasOnlyGetters() {
     return this == PLAIN || this == OF_0_7 || PREFERS_GETTERS && this != OF_0_8;
   }
 
   /** Whether a bean has the properties that the property around it hides. */
-  boolean hasHiddenProperties() {
+  public boolean hasHiddenProperties() {
     return this == PLAIN || this == OF_0_7;
   }
 
   /** The forms in which a release may have stored a value in a container. */
-  static List<RecordForm> ofContainers() {
+  public static List<RecordForm> ofContainers() {
     return PREFERS_GETTERS ? List.of(ANNOTATED, PLAIN, OF_0_7, OF_0_8) : List.of(ANNOTATED, PLAIN, OF_0_7);
   }
 
   /** Returns true if this thread converts an object only to see what it looks like in some form. */
-  static boolean isTrial() {
+  public static boolean isTrial() {
     return CURRENT.get() != null && CURRENT.get() != ANNOTATED_ONLY;
   }
 
-  static boolean isSetExplicitly() {
+  public static boolean isSetExplicitly() {
     return !FORMS.isEmpty();
   }
 
@@ -132,7 +132,7 @@ public enum RecordForm {
   }
 
   /** Returns true if reading the value in this form gives an object that has this plain form. */
-  boolean restores(Conversion conversion, Value value, Value plain) {
+  public boolean restores(Conversion conversion, Value value, Value plain) {
     return value != null && ValueParts.isSame(plain, attempt(() -> {
       Object copy = conversion.toJava(value);
       return PLAIN.apply(() -> conversion.toValue(copy));

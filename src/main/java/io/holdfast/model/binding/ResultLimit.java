@@ -29,11 +29,11 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ResultLimit {
   /** The bytes of a place in a list, with the room that the list needs to grow. */
-  static final int ITEM = 16;
+  public static final int ITEM = 16;
   /** The bytes of a place in a hash table. */
-  static final int ENTRY = 56;
+  public static final int ENTRY = 56;
   /** The bytes of an empty hash table. */
-  static final int TABLE = 128;
+  public static final int TABLE = 128;
 
   private static final int REFERENCE = 4;
   private static final int LARGEST_CAPACITY = 1 << 20;
@@ -144,7 +144,7 @@ public final class ResultLimit {
   }
 
   /** Returns true if this thread converts the result of a user's method. */
-  static boolean isConverting() {
+  public static boolean isConverting() {
     return CURRENT.get() != NONE;
   }
 
@@ -165,7 +165,7 @@ public final class ResultLimit {
   }
 
   /** Counts a value and its place in a container. Its own parts were counted when they were converted. */
-  Value count(Value part, int place) {
+  public Value count(Value part, int place) {
     if (this != NONE) {
       add(place + bytesOf(part));
     }
@@ -184,7 +184,7 @@ public final class ResultLimit {
     return value == Value.none() || value instanceof BoolValue ? 0 : Weight.inHeap(value);
   }
 
-  static long bytesOf(String text) {
+  public static long bytesOf(String text) {
     return text == null ? 0 : 48 + 2L * text.length();
   }
 
@@ -201,12 +201,12 @@ public final class ResultLimit {
   }
 
   /** The same for a hash table. */
-  int tableFor(int size) {
+  public int tableFor(int size) {
     add(TABLE);
     return capacityFor(size) * 4 / 3 + 1;
   }
 
-  void add(long bytes) {
+  public void add(long bytes) {
     if (this != NONE) {
       counted += bytes;
       if (counted >= nextCheck) {

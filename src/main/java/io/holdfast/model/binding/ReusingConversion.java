@@ -1,12 +1,14 @@
 package io.holdfast.model.binding;
 
 import io.holdfast.value.Value;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A conversion for a part of an actor's state. It gives the results of the plain one, but reuses earlier work. */
-abstract class ReusingConversion implements Conversion {
-  final Conversion plain;
+@ApiStatus.Internal
+public abstract class ReusingConversion implements Conversion {
+  public final Conversion plain;
 
-  ReusingConversion(Conversion plain) {
+  public ReusingConversion(Conversion plain) {
     this.plain = plain;
   }
 

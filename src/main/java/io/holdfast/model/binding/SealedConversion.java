@@ -7,6 +7,10 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.Names;
+import io.holdfast.model.binding.beans.BeanConversion;
+import io.holdfast.model.binding.beans.BeanReading;
+import io.holdfast.model.binding.beans.KotlinClasses;
+import io.holdfast.model.binding.records.AnnotatedRecord;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
@@ -17,13 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A sealed interface whose classes are records: the record's dict with one more entry, {@code type}, the record's name
  * in snake case. The classes and objects of Kotlin's sealed types have the same form.
  */
-final class SealedConversion implements Conversion {
-  static final StringValue TYPE = new StringValue("type");
+@ApiStatus.Internal
+public final class SealedConversion implements Conversion {
+  public static final StringValue TYPE = new StringValue("type");
 
   private final Map<StringValue, Conversion> byName = new LinkedHashMap<>();
   private final Map<Class<?>, StringValue> names = new LinkedHashMap<>();
@@ -33,7 +39,7 @@ final class SealedConversion implements Conversion {
   }
 
   /** Whether it permits records only. An interface with {@code @JsonTypeInfo} is left to Jackson. */
-  static boolean isOne(Class<?> type) {
+  public static boolean isOne(Class<?> type) {
     if (!type.isSealed() || type.isAnnotationPresent(JsonTypeInfo.class)) {
       return false;
     }
@@ -46,16 +52,16 @@ final class SealedConversion implements Conversion {
   }
 
   /** Returns true for a sealed class or interface of Kotlin, unless annotations decide its form. */
-  static boolean isOfKotlin(JavaType type) {
+  public static boolean isOfKotlin(JavaType type) {
     return type.getRawClass().isSealed() && KotlinClasses.isOne(type.getRawClass())
         && !BeanReading.choosesItsClass(type) && !type.getRawClass().isAnnotationPresent(JsonDeserialize.class);
   }
 
-  static StringValue tagOf(Class<?> record) {
+  public static StringValue tagOf(Class<?> record) {
     return new StringValue(Names.snakeCase(record.getSimpleName()));
   }
 
-  static Stream<Class<?>> recordsOf(Class<?> sealed) {
+  public static Stream<Class<?>> recordsOf(Class<?> sealed) {
     return sealed.isRecord() ? Stream.of(sealed)
         : Arrays.stream(sealed.getPermittedSubclasses()).flatMap(SealedConversion::recordsOf);
   }

@@ -191,7 +191,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     return copy;
   }
 
-  static boolean isMarked(Value value) {
+  public static boolean isMarked(Value value) {
     return markOf(value) != null;
   }
 
@@ -213,11 +213,11 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     return marks == null ? null : marks.get(value);
   }
 
-  static boolean hadComparator(Object items) {
+  public static boolean hadComparator(Object items) {
     return items instanceof ComparedMap || items instanceof ComparedSet;
   }
 
-  static Comparator<?> comparatorOf(Object items) {
+  public static Comparator<?> comparatorOf(Object items) {
     Comparator<?> order = items instanceof SortedSet<?> set ? set.comparator()
         : items instanceof SortedMap<?, ?> map ? map.comparator()
         : items instanceof PriorityQueue<?> queue ? queue.comparator()

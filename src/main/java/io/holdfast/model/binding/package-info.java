@@ -1,9 +1,8 @@
 /**
- * Converts Java's objects to values and back, and describes their classes. Reflection and Jackson are here.
+ * Converts Java's objects to values and back, and describes their classes. Reflection and Jackson are here. Start at
+ * {@code Conversions}, which finds the {@code Conversion} of a type.
  *
- * <p><b>Large states.</b> A value remembers its JSON, its weight, and the immutable record that it was checked against.
- * Where the next state contains the same record instance, it reuses all of this, so only new parts are converted and
- * encoded. A worker sends its whole state, so the host finds the new items of its lists by comparison. Start at
- * {@code ImmutableRecord}, {@code ReusingList}, {@code StateJson} and {@code UntypedState}.
+ * <p>This package has the conversions of scalars and collections, and what all conversions share. Each of its
+ * sub-packages may use those before it: {@code checks}, {@code beans}, {@code records}, {@code schemas}.
  */
 package io.holdfast.model.binding;

@@ -2,7 +2,7 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.model.binding.PublishingBeans;
+import io.holdfast.model.binding.beans.PublishingBeans;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;

@@ -6,7 +6,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.model.binding.PublishingBeans;
+import io.holdfast.model.binding.beans.PublishingBeans;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;

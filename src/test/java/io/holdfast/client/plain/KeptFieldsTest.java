@@ -13,7 +13,6 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.EntryModel;
-import io.holdfast.model.binding.HiddenProperties;
 import io.holdfast.schema.Strictness;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
@@ -183,7 +182,7 @@ class KeptFieldsTest extends WithHost {
 
   @Test
   void aPutWarnsOnceOfEachPropertyThatLosesAHiddenPartButAResultDoesNot() {
-    try (LogLines log = new LogLines(HiddenProperties.class)) {
+    try (LogLines log = new LogLines("io.holdfast.model.binding.HiddenProperties")) {
       map("results", Value.class).put("k", await(objects.call(share(new Pocket()), "wallet")));
       map("results", Wallet.class).get("k");
       assertThat(log.messages()).noneMatch(line -> line.contains("Wallet"));

@@ -9,7 +9,6 @@ import com.google.common.util.concurrent.SettableFuture;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.LogLines;
-import io.holdfast.model.binding.PublishingBeans;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.value.DictValue;
 import io.reactivex.rxjava3.core.Completable;
@@ -236,7 +235,7 @@ class LazyResultsTest extends WithHost {
 
   @Test
   void anyOtherCallerGetsItsItemsAndTheLogNamesTheSetting() {
-    try (LogLines log = new LogLines(PublishingBeans.class)) {
+    try (LogLines log = new LogLines("io.holdfast.model.binding.PublishingBeans")) {
       assertThat(call(share(new Exchange()), "closed")).isEqualTo(List.of(1L));
       call(share(new CountingTill()), "flux");
       assertThat(log.messages()).singleElement().asString().contains("Ticker", "0.7-beans");

@@ -211,7 +211,7 @@ class ResultLimitTest extends HostPerClass {
     for (Object sequence : List.of(Stream.generate(() -> 1), Stream.generate(() -> 1).iterator())) {
       assertThatThrownBy(() -> JavaValues.toValue(Optional.of(sequence))).hasMessageContaining("use a List");
     }
-    try (LogLines log = new LogLines(CopyWatch.class)) {
+    try (LogLines log = new LogLines("io.holdfast.model.binding.CopyWatch")) {
       JavaValues.toValue(Optional.of(Flux.just(1).repeat()));
       assertThat(log.messages()).singleElement().asString().contains("nobody subscribes");
     }

@@ -1,0 +1,55 @@
+package io.holdfast.model.binding.beans;
+
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.holdfast.model.binding.ClassFields;
+import io.holdfast.model.binding.OneWarning;
+import io.holdfast.model.binding.RecordForm;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Recognises the publishers that are data, too: a user's class with getters. Up to version 0.7 a result of such a class
+ * was copied, and since 0.8 it is subscribed to.
+ */
+@ApiStatus.Internal
+public final class PublishingBeans {
+  /** The getters of these classes show how they work, and never their data. */
+  private static final Pattern OF_LIBRARY = Pattern.compile("(java|reactor|io\\.smallrye|io\\.reactivex)\\..*");
+  private static final ClassValue<Boolean> IS_ONE = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      if (!PendingWork.isPublisher(type) || ClassUtil.findRawSuperTypes(type, null, true).stream()
+          .filter(each -> each == type || !each.isInterface() && each != Record.class)
+          .anyMatch(each -> OF_LIBRARY.matcher(each.getName()).matches())) {
+        return false;
+      }
+      try {
+        return !ClassFields.writtenBy(BeanConversion.MAPPER, BeanConversion.MAPPER.constructType(type)).isEmpty();
+      } catch (IllegalArgumentException | IllegalStateException | LinkageError noBean) {
+        return false;
+      }
+    }
+  };
+
+  private PublishingBeans() {
+  }
+
+  public static boolean isOne(Class<?> type) {
+    return IS_ONE.get(type);
+  }
+
+  /** Returns true if the setting of this process says to copy such results for every caller. */
+  public static boolean isAlwaysCopied(Class<?> type) {
+    return RecordForm.prefersGetters() && isOne(type);
+  }
+
+  /** Its author may mean the getters, and then the publisher may never complete. */
+  public static void warnOfSubscription(Class<?> type) {
+    if (isOne(type)) {
+      OneWarning.log(PublishingBeans.class, type.getName() + " has getters and is a publisher. A call that returns it "
+          + "waits until it completes, unless a Java caller declares that class as its result. To send the getters to "
+          + "every caller, as version 0.7 did, set HOLDFAST_VALUE_FORMS=0.7-beans. If you mean the items, declare the "
+          + "method's result as a Publisher.");
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.holdfast.model.binding.schemas;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.model.Default;
+import io.holdfast.model.Formerly;
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.schemas.StoredFields.StoredField;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.TypeParser;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Adds the operations of a class to the schema of its values. */
+@ApiStatus.Internal
+public final class CallSchemas extends JavaSchemas {
+
+  public Fields parametersOf(OperationModel operation) {
+    return TypeParser.parse(document(parameters(operation))).fields();
+  }
+
+  /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
+  public ClassSchema ofActor(TypeModel type, StateModel state, Map<String, Class<?>> entries, List<String> asStored) {
+    Map<Value, Value> described = new LinkedHashMap<>();
+    DictValue head = DictValue.of("version", state.version(), "strict", state.strictness().isStrict(),
+        "state", describeState(state.record()), "operations", calls(type));
+    new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
+    Map<String, Long> claims = ReadersClasses.claimsOf(type.name(),
+        Stream.concat(Stream.of(type.declaration(), state.record()), entries.values().stream()));
+    boolean isImplied = claims.values().stream().allMatch(each -> each == 1 && state.version() == 1);
+    head = with(head, "x-claims", isImplied ? null : claims);
+    return ClassSchema.parse(document(with(with(head, "entries", new DictValue(described)), "entries_as_stored",
+        asStored)));
+  }
+
+  /** Describes the class as which a client reads states. */
+  Value ofState(Class<?> state) {
+    return document(DictValue.of("state", describe(TYPES.constructType(state))));
+  }
+
+  public ClassSchema ofTasks(TypeModel type) {
+    return ClassSchema.parse(document(DictValue.of("tasks", calls(type))));
+  }
+
+  private DictValue calls(TypeModel type) {
+    Map<Value, Value> all = new LinkedHashMap<>();
+    for (OperationModel each : Stream.concat(type.operations().stream(), type.internal().stream()).toList()) {
+      all.put(Value.of(each.name()), with(DictValue.of("parameters", parameters(each),
+          "result", describe(each.resolve(OperationModel.resultType(each.method())))), "x-formerly", each.formerly()));
+      if (each.method().isAnnotationPresent(Formerly.class)) {
+        each.formerly().stream().filter(name -> type.find(name) != each)
+            .forEach(name -> taken(type.declaration().getName(), Value.of(name)));
+      }
+    }
+    return new DictValue(all);
+  }
+
+  private DictValue parameters(OperationModel operation) {
+    return object(fieldsOf(operation), Map.of(),
+        operation.method().getDeclaringClass().getName() + "." + operation.method().getName());
+  }
+
+  private static StoredFields fieldsOf(OperationModel operation) {
+    return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
+        Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
+        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of(), Map.of(),
+        each.isAnnotationPresent(JsonProperty.class) && each.getAnnotation(JsonProperty.class).required())).toList(),
+        List.of(), false, false, false);
+  }
+}

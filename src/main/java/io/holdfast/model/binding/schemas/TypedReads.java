@@ -1,0 +1,92 @@
+package io.holdfast.model.binding.schemas;
+
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.binding.EntryModel;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Union;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Reads stored states and entries for a client, so that it sees what their class would see. Each method throws an
+ * {@link IllegalArgumentException} if that cannot be known, or does not fit.
+ *
+ * @param running the schema of the class at the host; null if it is not known
+ * @param known the schemas that the type has had
+ */
+@ApiStatus.Internal
+public record TypedReads(ClassSchema running, List<ClassSchema> known) {
+  public static final TypedReads WITHOUT_CLASS = new TypedReads(null, List.of());
+
+  /** False for a {@code Map}, a {@code Value} and the like, which take what is stored. */
+  public static boolean hasFields(Class<?> type) {
+    Type own = JavaSchemas.of(type).core();
+    return own instanceof Fields || own instanceof Constants || own instanceof Union union && !union.isUnchecked();
+  }
+
+  /** Returns the reads of values that have this version, as its latest known class would see them. */
+  public TypedReads in(long version) {
+    return running == null || running.version() == version ? this : new TypedReads(known.stream()
+        .filter(each -> each.version() == version).reduce((earlier, later) -> later).orElse(null), known);
+  }
+
+  /** A program may convert the earlier records of a class that is not strict itself, unless it has a mark. */
+  public boolean prefersStored(ReadersClasses reader) {
+    return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked();
+  }
+
+  public <S> S state(long version, Value stored, Class<S> type) {
+    return StateModel.toJava(read(version, stored, type, ClassSchema::state), type);
+  }
+
+  public <V> V entry(String name, long version, Value stored, Class<V> type) {
+    Value read = read(running != null && running.readsAsStored(name) ? running.version() : version, stored, type,
+        each -> each.entries().get(name));
+    return EntryModel.FORM.apply(() -> JavaValues.toJava(read, type));
+  }
+
+  private static boolean asksForOldForm(Value stored, Type own, Type ofClass) {
+    return stored instanceof DictValue dict
+        && own.fields().components().stream()
+            .anyMatch(each -> each.isIn(dict.entries()) && ofClass.part(each.name()) == null);
+  }
+
+  private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Type> place) {
+    if (!hasFields(type)) {
+      return JavaSchemas.of(type).core() instanceof Union subtypes
+          ? new ReadPolicy(ReadFor.COMPLETION, List::of).read(stored, subtypes) : stored;
+    }
+    Supplier<List<Type>> versions = ReadPolicy.among(known, place);
+    Type own = JavaSchemas.of(type);
+    Type ofClass = running == null ? null : place.apply(running);
+    Strictness strictness = running != null && running.isStrict() ? Strictness.ALWAYS : Strictness.around(type);
+    Value seen = stored;
+    if (ofClass != null && version == running.version()) {
+      seen = ofClass.fields().names().equals(own.fields().names()) ? stored
+          : new ReadPolicy(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
+    } else if (ofClass != null && version < running.version() && !asksForOldForm(stored, own, ofClass)) {
+      String why = "its class has version " + running.version() + ", and has not upgraded it yet";
+      if (stored instanceof DictValue dict && own.fields().components().stream().filter(each -> !each.mayBeOmitted())
+          .filter(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)
+          .map(each -> Objects.requireNonNullElse(ofClass.fields().get(each.name()), each))
+          .anyMatch(missing -> running.mayHaveMoved(missing, version, known, place))) {
+        throw new IllegalArgumentException(why);
+      }
+      strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why
+          + ". Run 'holdfast migrate'", () -> new IllegalArgumentException(why));
+    }
+    return new ReadPolicy(ReadFor.TYPED_READ, strictness, versions).read(seen, own);
+  }
+}
