@@ -8,6 +8,7 @@ import io.holdfast.actor.Savings;
 import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.NotedSavings;
 import io.holdfast.actor.Savings.SecondSavings;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
@@ -16,8 +17,10 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.simulation.SimulatedHost.Deployment;
+import io.holdfast.simulation.SimulatedNetwork.Wire;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +121,29 @@ class MigrationScriptsTest {
         replace(cluster, machine, FirstSavings.class);
         assertAllAreFound(cluster);
       }
+    });
+  }
+
+  /** That host would go on storing the later version, because only the leader of partition 0 can tell it not to. */
+  @Test
+  void noRollbackBeginsWhileTheLeaderOfAPartitionIsCutOff() {
+    SimulatedCluster.run(Seeds.of(4), PARTITIONS, of(SecondSavings.class), cluster -> {
+      cluster.awaitBalance(List.of(0, 1, 2), 120_000);
+      callAll(cluster, "book", 0, 1, 3);
+      SimulatedHost first = cluster.leader();
+      SimulatedHost cutOff = IntStream.range(1, PARTITIONS).mapToObj(cluster::leader).filter(host -> host != first)
+          .findFirst().orElseThrow();
+      cluster.network.set(cutOff.machine, first.machine, Wire.DROPS);
+      cluster.world.run(15_000); // until the two take each other for gone
+      Future<Value> begun = cluster.command(first, "begin_migration", TYPE, Value.of(1));
+      cluster.world.until("the command ends", 60_000, begun::isComplete);
+      assertThat(begun.cause()).isInstanceOf(Unavailable.class).hasMessageContaining("has no leader that this host");
+
+      cluster.network.heal();
+      cluster.world.run(15_000);
+      assertThat(storedVersion(cluster)).isEqualTo(Value.none());
+      command(cluster, "begin_migration", TYPE, Value.of(1));
+      NAMES.forEach(name -> command(cluster, "migrate_actor", Value.of(name), Value.of(1)));
     });
   }
 

@@ -615,6 +615,11 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
+  public Future<?> whenAllLed() {
+    return Future.all(cores.all().stream().map(PartitionCore::whenLed).toList());
+  }
+
+  @Override
   public Future<Map<String, Set<String>>> neededElsewhere() {
     Map<String, Set<String>> needed = new ConcurrentHashMap<>();
     if (!control.partitions().stream().allMatch(PartitionStatus::runs)) { // nobody can say what its objects refer to

@@ -192,6 +192,11 @@ public interface Directory extends Messenger {
     return List.of();
   }
 
+  /** Completes when the leader of each partition has answered this node. Fails like a call that finds no leader. */
+  default Future<?> whenAllLed() {
+    return Future.succeededFuture();
+  }
+
   /** The names of this node's anonymous objects that objects and clients of other nodes refer to, by node. */
   default Future<Map<String, Set<String>>> neededElsewhere() {
     return Future.succeededFuture(Map.of());

@@ -91,8 +91,10 @@ public final class Migrations {
     return PeerFeature.MIGRATIONS.required(directory.askLeader(0, new BeginMigration(type, to.orElse(0L))));
   }
 
+  /** A host that this one takes for gone may still lead a partition, and would not hear of the decision. */
   private Future<Long> decide(String type, long to) {
-    return runningClasses(type, false).compose(running -> {
+    Future<?> led = directory.partitions() == 1 ? Future.succeededFuture() : directory.whenAllLed();
+    return clock.here(led).compose(all -> runningClasses(type, false)).compose(running -> {
       if (running.isEmpty()) {
         throw classes.find(type) == null ? new NoSuchObject("there is nothing to migrate: " + classes.missing(type))
             : new Unavailable("no worker has the class of " + type + "; start one, and try again");
