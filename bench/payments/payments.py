@@ -8,6 +8,7 @@ import contextlib
 import json
 import statistics
 import sys
+from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
 import servers
@@ -15,6 +16,8 @@ import servers
 IN_FLIGHT = 64
 MERCHANTS = 100
 SUSTAINED_S = 180
+PARTS = "floor,sustained,java,cluster"
+PARTS_OF_BUILDS = "java,python,cluster"
 
 
 class Round(NamedTuple):
@@ -80,6 +83,9 @@ class Run:
                  for _ in range(self._options.rounds)]
         one, other = (Round(*map(statistics.median, zip(*own))) for own in zip(*turns))
         ratios = [mine.rate / yours.rate for mine, yours in turns]
+        self._print(work, one, other, ratios)
+
+    def _print(self, work: str, one: Round, other: Round, ratios: list[float]) -> None:
         print(f"| {work} | PostgreSQL | {one.speed()} | {other.speed()} | {statistics.median(ratios):.1f} "
               f"({min(ratios):.1f} to {max(ratios):.1f}) | |", flush=True)
 
@@ -127,9 +133,43 @@ class Run:
         print(f"The floor is {many:,.0f}/s, and {one:,.0f}/s one at a time.", flush=True)
 
 
+class RunOfBuilds(Run):
+    """The same work, with another build of Holdfast in place of PostgreSQL."""
+
+    def _both(self, payments: int, **settings: Any) -> tuple[Side, Side]:
+        """They warm up in turns, so that neither begins with a longer rest."""
+        other = self._options.against
+        ours, theirs = (self._warm(name, servers.holdfast(self._stack, build=build, **settings), payments // 2)
+                        for name, build in (("holdfast", servers.ROOT), (other.name, other)))
+        for side in (ours, theirs):
+            side.round(payments=payments // 2 * self._options.scale)
+        return ours, theirs
+
+    def _print(self, work: str, one: Round, other: Round, ratios: list[float]) -> None:
+        print(f"| {work} | {self._options.against.name} | {one.speed()} | {other.speed()} | "
+              f"{statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) |")
+        print(f"  each costs the servers {one.processor_us:.0f} µs; against {other.processor_us:.0f} µs", flush=True)
+
+    def java(self) -> None:
+        sides = self._both(300_000)
+        self._compare("Java payments, 64 in flight", *sides)
+        self._compare("one at a time", *sides, in_flight=1)
+        self._compare("all to one merchant", *sides, merchants=1)
+
+    def python(self) -> None:
+        self._compare("Python payments, 64 in flight", *self._both(60_000, actors=None))
+
+    def cluster(self) -> None:
+        sides = self._both(300_000, hosts=3)
+        self._compare("three hosts, 64 in flight", *sides)
+        self._compare("the same, one at a time", *sides, in_flight=1)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--parts", default="floor,sustained,java,cluster", help="default: %(default)s")
+    parser.add_argument("--against", type=lambda path: Path(path).resolve(), metavar="DIRECTORY",
+                        help="another build of Holdfast, which takes the place of PostgreSQL")
+    parser.add_argument("--parts", help=f"default: {PARTS}; with --against: {PARTS_OF_BUILDS}")
     parser.add_argument("--rounds", type=int, default=5, help="of each side, for each row")
     parser.add_argument("--seconds", type=float, default=3, help="of a round")
     parser.add_argument("--scale", type=float, default=1, help="multiplies accounts, payments and the sustained time")
@@ -137,9 +177,13 @@ def main() -> None:
     options = parser.parse_args()
     if options.quick:
         options.rounds, options.seconds, options.scale = 1, 1, 0.02
-    for part in options.parts.split(","):
+    kind, known = (RunOfBuilds, PARTS_OF_BUILDS) if options.against else (Run, PARTS)
+    parts = (options.parts or known).split(",")
+    if not set(parts) <= set(known.split(",")):
+        parser.error(f"the parts must be among {known}")
+    for part in parts:
         with contextlib.ExitStack() as stack:
-            run = Run(stack, options)
+            run = kind(stack, options)
             getattr(run, part)()
             for side in run.sides:
                 side.check_books()

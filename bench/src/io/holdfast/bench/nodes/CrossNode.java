@@ -2,10 +2,11 @@ package io.holdfast.bench.nodes;
 
 import io.holdfast.bench.nodes.CallingVerticle.Step;
 import io.holdfast.bench.nodes.NodePair.Measured;
+import io.holdfast.bench.peers.Build;
 import io.holdfast.bench.peers.Ratios;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,17 +15,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Two processes with Holdfast take turns with two processes without it.
+ * Two processes with Holdfast take turns with two processes without it, or with those of {@link Build#other}.
  *
  * <pre>java … io.holdfast.bench.nodes.CrossNode WARM_UP_ROUNDS ROUNDS MILLIS [PATTERN_OF_ROWS]</pre>
  */
 public final class CrossNode {
-  private record Work(Side side, Step step, String text) {
+  private record Work(Side side, Step step, String text, Build build) {
+    Work(Side side, Step step, String text) {
+      this(side, step, text, Build.OWN);
+    }
   }
 
+  /** What the works that share a {@link NodePair} have in common. */
+  private record Setup(Side side, Build build) {
+  }
+
+  /** The target is 0 if there is none. */
   private record Comparison(Work ours, int callers, Work theirs, double target) {
     String title() {
       return ours.text + ", " + callers + " in flight";
+    }
+
+    Comparison against(Build other) {
+      return new Comparison(ours, callers, new Work(ours.side, ours.step, other.name(), other), 0);
     }
   }
 
@@ -50,7 +63,7 @@ public final class CrossNode {
       onNode("events, 100 a call, for ten listeners", Step.EVENTS, PUBLISH, 1, 1).skip(1))
       .flatMap(rows -> rows).toList();
 
-  private final Map<Side, NodePair> pairs = new EnumMap<>(Side.class);
+  private final Map<Setup, NodePair> pairs = new HashMap<>();
 
   private CrossNode() {
   }
@@ -72,9 +85,11 @@ public final class CrossNode {
 
   public static void main(String[] arguments) throws IOException {
     Pattern wanted = Pattern.compile(arguments.length > 3 ? arguments[3] : "");
+    List<Comparison> rows = Build.other().map(other -> ROWS.stream().map(row -> row.against(other)).distinct().toList())
+        .orElse(ROWS);
     CrossNode run = new CrossNode();
     try {
-      run.compare(ROWS.stream().filter(row -> wanted.matcher(row.title() + " " + row.theirs.text).find()).toList(),
+      run.compare(rows.stream().filter(row -> wanted.matcher(row.title() + " " + row.theirs.text).find()).toList(),
           Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Long.parseLong(arguments[2]));
     } finally {
       run.pairs.values().forEach(NodePair::close);
@@ -88,8 +103,8 @@ public final class CrossNode {
     for (int round = -warmUp; round < rounds; round++) {
       for (int i = 0; i < rows.size(); i++) {
         Comparison row = rows.get(i);
-        ours[i][Math.max(0, round)] = pairOf(row.ours.side).round(row.ours.step, row.callers, millis);
-        theirs[i][Math.max(0, round)] = pairOf(row.theirs.side).round(row.theirs.step, row.callers, millis);
+        ours[i][Math.max(0, round)] = pairOf(row.ours).round(row.ours.step, row.callers, millis);
+        theirs[i][Math.max(0, round)] = pairOf(row.theirs).round(row.theirs.step, row.callers, millis);
       }
     }
     for (int i = 0; i < rows.size(); i++) {
@@ -97,16 +112,19 @@ public final class CrossNode {
     }
   }
 
-  private NodePair pairOf(Side side) throws IOException {
-    if (!pairs.containsKey(side)) {
-      pairs.put(side, new NodePair(side));
+  private NodePair pairOf(Work work) throws IOException {
+    Setup setup = new Setup(work.side, work.build);
+    if (!pairs.containsKey(setup)) {
+      pairs.put(setup, new NodePair(work.side, work.build));
     }
-    return pairs.get(side);
+    return pairs.get(setup);
   }
 
   private static void print(Comparison row, Measured[] ours, Measured[] theirs) {
-    System.out.println(Ratios.row(row.title(), row.theirs.text, all(ours, Measured::rate), all(theirs, Measured::rate),
-        row.target));
+    double[] ourRates = all(ours, Measured::rate);
+    double[] theirRates = all(theirs, Measured::rate);
+    System.out.println(row.target == 0 ? Ratios.row(row.title(), row.theirs.text, ourRates, theirRates)
+        : Ratios.row(row.title(), row.theirs.text, ourRates, theirRates, row.target));
     System.out.println("  each costs both processes " + costs(ours) + "; against " + costs(theirs));
   }
 

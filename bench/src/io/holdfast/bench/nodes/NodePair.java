@@ -1,5 +1,7 @@
 package io.holdfast.bench.nodes;
 
+import io.holdfast.bench.peers.Build;
+import io.holdfast.cluster.ClusterOfHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -24,7 +26,7 @@ final class NodePair implements AutoCloseable {
   private final Path directory = Files.createTempDirectory(Path.of("target"), "bench-nodes");
 
   /** Starts two of {@link PairedNode}, and waits until they are ready. */
-  NodePair(Side side) throws IOException {
+  NodePair(Side side, Build build) throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -33,8 +35,9 @@ final class NodePair implements AutoCloseable {
       Process node = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"), "-Xmx1g",
           "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + POOL_THREADS,
           "-Dio.netty.jfr.enabled=false", "-Dhazelcast.logging.type=slf4j", "-cp",
-          System.getProperty("java.class.path"), PairedNode.class.getName(), side.name(), role,
-          Integer.toString(port), directory.toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+          build.classPath(), PairedNode.class.getName(), side.name(), role,
+          Integer.toString(port), directory.toString(), ClusterOfHosts.freeAddress())
+          .redirectError(ProcessBuilder.Redirect.INHERIT).start();
       nodes.add(node);
       lineOf(node);
     }

@@ -11,7 +11,6 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.server.HostVerticle;
@@ -30,9 +29,10 @@ import java.util.stream.Stream;
 /**
  * A node of a {@link NodePair}. It prints a line when it is ready, and ends with its input. It answers the line
  * {@code USAGE} with its {@link Usage}. The second node also reads lines with a step, the number of callers and a time,
- * and answers each with the number of steps that it took.
+ * and answers each with the number of steps that it took. With Holdfast it uses only the API, so that it runs on the
+ * classes of another build, too.
  *
- * <pre>java … io.holdfast.bench.nodes.PairedNode SIDE first|second PORT_OF_FIRST DIRECTORY</pre>
+ * <pre>java … io.holdfast.bench.nodes.PairedNode SIDE first|second PORT_OF_FIRST DIRECTORY ADDRESS_OF_HOST</pre>
  */
 public final class PairedNode {
   static final String USAGE = "USAGE";
@@ -56,7 +56,7 @@ public final class PairedNode {
     int port = Integer.parseInt(arguments[2]);
     PairedNode node = new PairedNode();
     switch (side) {
-      case HOLDFAST, GUEST, LINKED, VERTX -> node.joinCluster(side, isFirst, port, Path.of(arguments[3]));
+      case HOLDFAST, GUEST, LINKED, VERTX -> node.joinCluster(side, isFirst, port, Path.of(arguments[3]), arguments[4]);
       case BRIDGE, BRIDGE_ON_LOOP -> node.useBridge(side, isFirst, port);
       case RMI -> node.useRmi(isFirst, port);
     }
@@ -74,11 +74,12 @@ public final class PairedNode {
         : await((step == Step.LATER_CONSUMER ? later : verticle).round(step, callers, millis), "a round");
   }
 
-  private void joinCluster(Side side, boolean isFirst, int port, Path directory) throws IOException {
+  private void joinCluster(Side side, boolean isFirst, int port, Path directory, String address) throws IOException {
     HazelcastClusterManager manager = new HazelcastClusterManager(config(isFirst, port));
     Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
     if (side == Side.LINKED || side == Side.GUEST && isFirst) {
-      await(vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(host(directory, isFirst))));
+      JsonObject config = host(directory, isFirst, address);
+      await(vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config)));
     }
     Sharing sharing = side == Side.VERTX ? new WithVertx(vertx)
         : new WithHoldfast(vertx, () -> SharedObjects.connect(vertx));
@@ -87,15 +88,15 @@ public final class PairedNode {
     } else {
       verticle = new CallingVerticle(sharing, remoteKeys(manager.getHazelcastInstance().getPartitionService()));
       await(vertx.deployVerticle(verticle), "the callers");
-      later = verticle.later();
+      later = side == Side.VERTX ? verticle.later() : null; // it uses internals, which another build may lack
     }
   }
 
-  private static JsonObject host(Path directory, boolean isVoter) throws IOException {
+  private static JsonObject host(Path directory, boolean isVoter, String address) throws IOException {
     String secret = Files.write(directory.resolve("secret"), KEY).toString();
     return JsonObject.of("data", directory.resolve(isVoter ? "voter" : "caller").toString(), "inMemory", !isVoter,
         "authkeyFile", secret, "bridge", "off", "python", "off", "http", JsonObject.of("address", "off"),
-        "cluster", JsonObject.of("address", ClusterOfHosts.freeAddress(), "secretFile", secret, "expect", 1));
+        "cluster", JsonObject.of("address", address, "secretFile", secret, "expect", 1));
   }
 
   private void useBridge(Side side, boolean isFirst, int port) {

@@ -1,8 +1,10 @@
 package io.holdfast.bench.peers;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A version of Holdfast that is measured: the directory with its sources and its launcher. */
@@ -22,6 +24,14 @@ public record Build(String name, Path root) {
 
   public Path launcher() {
     return root.resolve("holdfast");
+  }
+
+  /** The class path of this JVM, with this build's classes in place of the working tree's. */
+  public String classPath() {
+    Path classes = Path.of("target", "classes");
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(entry -> Path.of(entry).equals(classes) ? root.resolve(classes).toString() : entry)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** What the caller has in {@code HOLDFAST_JAVA_OPTS} is not for the other build, so that options can be compared. */

@@ -21,9 +21,14 @@ public final class Ratios {
 
   /** A row of the table of targets, with the median rates, and the median and range of the rounds' ratios. */
   public static String row(String work, String against, double[] ours, double[] theirs, double target) {
+    return row(work, against, ours, theirs) + String.format(Locale.ROOT, " %.1f |", target);
+  }
+
+  /** The same without a target. */
+  public static String row(String work, String against, double[] ours, double[] theirs) {
     double[] ratios = ratios(ours, theirs);
-    return String.format(Locale.ROOT, "| %s | %s | %,.0f | %,.0f | %.2f (%.2f to %.2f) | %.1f |", work, against,
-        median(ours), median(theirs), median(ratios), ratios[0], ratios[ratios.length - 1], target);
+    return String.format(Locale.ROOT, "| %s | %s | %,.0f | %,.0f | %.2f (%.2f to %.2f) |", work, against,
+        median(ours), median(theirs), median(ratios), ratios[0], ratios[ratios.length - 1]);
   }
 
   /** In ascending order. */
