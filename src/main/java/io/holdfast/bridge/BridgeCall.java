@@ -100,10 +100,6 @@ final class BridgeCall extends Call {
     return replyAddress != null && connection.confirms();
   }
 
-  BridgeConnection connection() {
-    return connection;
-  }
-
   String address() {
     return address;
   }

@@ -21,8 +21,4 @@ record Report(String worker, Event event, int chunk, int deliveries, List<List<L
     /** It has answered the job, and will acknowledge it next. */
     DONE
   }
-
-  static Report ready(String worker) {
-    return new Report(worker, Event.READY, 0, 0, List.of());
-  }
 }

@@ -200,11 +200,6 @@ public final class OverviewBuilder {
     return who.waits() > 0 ? who.waiting().get(0).waitedMs() : who.held() > 0 ? who.holders().get(0).heldMs() : 0;
   }
 
-  /** A host may have an object without knowing the clients, because they are connected to others. */
-  private String name(String client, String name) {
-    return name.isEmpty() && clients.containsKey(client) ? clients.get(client).name() : name;
-  }
-
   private List<Queue> queues(int most) {
     return objects.stream().filter(object -> object.use().orElse(null) instanceof Use.Queue).map(object -> {
       Use.Queue queue = (Use.Queue) object.use().orElseThrow();

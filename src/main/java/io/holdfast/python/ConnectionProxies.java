@@ -18,14 +18,12 @@ final class ConnectionProxies implements ProxyTable {
   /** The typeid of such a proxy has the type and the incarnation, because this host may know nothing of the object. */
   private static final Pattern OF_REFERENCE = Pattern.compile("([^*]{1,255})\\*(\\d{1,18})");
 
-  private final ObjectTable table;
   private final Typeids typeids;
   private final Value address;
   private boolean isOfWorker;
 
   /** @param address the server's, as the connection sees it */
-  ConnectionProxies(ObjectTable table, Typeids typeids, Value address) {
-    this.table = table;
+  ConnectionProxies(Typeids typeids, Value address) {
     this.typeids = typeids;
     this.address = address;
   }

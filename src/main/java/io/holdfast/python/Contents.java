@@ -40,7 +40,7 @@ final class Contents {
     this.objects = objects;
     this.table = table;
     this.seal = seal;
-    proxies = new ConnectionProxies(table, typeids, Value.none()); // of no connection: they spell proxies as they came
+    proxies = new ConnectionProxies(typeids, Value.none()); // of no connection: they spell proxies as they came
   }
 
   /**

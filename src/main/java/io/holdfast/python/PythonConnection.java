@@ -265,7 +265,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     if (local != null && local.hostAddress() != null) {
       address = Value.tuple(Value.of(local.hostAddress()), Value.of(local.port()));
     }
-    proxies = new ConnectionProxies(setup.table(), setup.typeids(), address);
+    proxies = new ConnectionProxies(setup.typeids(), address);
   }
 
   // ---------------------------------------------------------------- requests

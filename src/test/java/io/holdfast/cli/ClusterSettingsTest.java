@@ -61,7 +61,7 @@ class ClusterSettingsTest {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     JsonObject cluster = JsonObject.of("address", "127.0.0.1:7880", "join", List.of("127.0.0.1:7881"), "expect", 3,
         "secretFile", "secret", "logPort", logPort);
-    Settings settings = Settings.ofVerticle(JsonObject.of("cluster", cluster),
+    Settings settings = Settings.ofVerticle(JsonObject.of("cluster", cluster), List.of(),
         new Settings.Embedding(getClass().getClassLoader(), isClustered));
     return ClusterSettings.of(settings, new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of(),
         directory, false)).orElseThrow().awaited(seen(1, false, false));

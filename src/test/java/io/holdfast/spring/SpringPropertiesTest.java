@@ -43,7 +43,7 @@ class SpringPropertiesTest {
   }
 
   private static Settings settings(Environment environment) {
-    Settings settings = Settings.ofVerticle(properties(environment).hostConfig(false),
+    Settings settings = Settings.ofVerticle(properties(environment).hostConfig(false), List.of(),
         new Settings.Embedding(SpringPropertiesTest.class.getClassLoader(), false));
     assertThat(settings.problems()).isEmpty();
     return settings;

@@ -70,7 +70,6 @@ final class FieldWriter {
 
   private final FieldLayouts layouts;
   private final FactoryObjects made;
-  private final NestedConstructors constructors;
   private final StateMemory memory;
   private final JsonGenerator out;
   private final MetObjects progress;
@@ -94,7 +93,6 @@ final class FieldWriter {
       JsonGenerator out, int expectedObjects) {
     this.layouts = layouts;
     this.made = made;
-    this.constructors = constructors;
     this.memory = memory;
     this.out = out;
     progress = new MetObjects(expectedObjects);

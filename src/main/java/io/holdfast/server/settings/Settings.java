@@ -53,12 +53,7 @@ public final class Settings {
     return settings;
   }
 
-  /** The settings in the config of a verticle, without those that only a process of its own can apply. */
-  public static Settings ofVerticle(JsonObject config, Embedding embedding) {
-    return ofVerticle(config, List.of(), embedding);
-  }
-
-  /** The same with the arguments of the verticle's methods. */
+  /** The settings in a verticle's config and arguments, without those that only a process of its own can apply. */
   public static Settings ofVerticle(JsonObject config, List<VoterForm.Argument> arguments, Embedding embedding) {
     Settings settings = new Settings();
     settings.embedding = embedding;
