@@ -58,7 +58,7 @@ public final class LogFiles {
     return directory.getParent().getParent();
   }
 
-  private static List<Path> list(Path directory) throws IOException {
+  static List<Path> list(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }

@@ -2,13 +2,11 @@ package io.holdfast.journal.files;
 
 import io.holdfast.system.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The copies of other partitions within the journal of a host. Each is a journal of its own: {@code partitions/7}. */
@@ -45,12 +43,7 @@ public final class PartitionFiles {
   }
 
   private static List<Path> list(Path journal) throws IOException {
-    if (!Files.isDirectory(journal.resolve(DIRECTORY))) {
-      return List.of();
-    }
-    try (Stream<Path> copies = Files.list(journal.resolve(DIRECTORY))) {
-      return copies.toList();
-    }
+    return LogFiles.list(journal.resolve(DIRECTORY));
   }
 
   /** Forces the names of a new copy's directories to the disk. */
