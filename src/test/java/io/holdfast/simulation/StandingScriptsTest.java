@@ -17,8 +17,10 @@ import io.holdfast.model.reference.PassedRights;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ class StandingScriptsTest {
 
   private final List<SimulatedHost> made = new ArrayList<>();
   private final List<SimulatedHost> ticked = new ArrayList<>();
+  private final List<SimulatedHost> closedAt = new ArrayList<>();
   private int open;
   private int mails;
 
@@ -43,6 +46,19 @@ class StandingScriptsTest {
 
     public long raise(int more) {
       return salary += more;
+    }
+  }
+
+  public static class Temp extends Employee implements AutoCloseable {
+    private final transient Runnable onClose;
+
+    Temp(Runnable onClose) {
+      this.onClose = onClose;
+    }
+
+    @Override
+    public void close() {
+      onClose.run();
     }
   }
 
@@ -224,6 +240,71 @@ class StandingScriptsTest {
       assertThat(cluster.world.failureOf(mailed)).isInstanceOf(Unknown.class);
       assertThat(raise(cluster)).isEqualTo(Value.of(1));
       assertThat(List.of(open, mails)).containsExactly(1, 1);
+    });
+  }
+
+  /** Each voter has a worker pool that a script can hold up. */
+  private void deployOnWorkers(SimulatedCluster cluster) {
+    DeploymentOptions options = new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)
+        .setWorkerPoolName("staff");
+    for (SimulatedHost at : cluster.hosts().subList(0, SimulatedCluster.VOTERS)) {
+      cluster.world.await("a deployment", at.ask(host -> host.vertx().deployVerticle(
+          SharedVerticle.durable(BOB, Temp.class, () -> {
+            made.add(at);
+            return new Temp(() -> closedAt.add(at));
+          }), options)));
+    }
+    cluster.world.run(2_000);
+    assertThat(raise(cluster)).isEqualTo(Value.of(1001));
+    made.clear();
+    closedAt.clear();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 7_000})
+  void anInstanceThatIsRetiredWhileItWaitsForItsContextIsNeverMade(int busyMs) {
+    script(1, cluster -> {
+      deployOnWorkers(cluster);
+      SimulatedHost first = cluster.leader();
+      SimulatedHost busy = cluster.follower();
+      busy.namedPool.hold();
+      cluster.consensus.elect(busy.log, true);
+      cluster.world.run(1_000);
+      assertThat(cluster.leader()).isSameAs(busy);
+
+      cluster.consensus.elect(first.log, true);
+      cluster.world.run(busyMs);
+      busy.namedPool.release();
+      cluster.world.run(1_000);
+
+      assertThat(raise(cluster)).isEqualTo(Value.of(1002));
+      assertThat(made).containsExactly(first);
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInstanceWhoseLastComparisonIsHeldUpIsClosedOnceWhenItsContextIsFree(boolean losesLeadership) {
+    script(1, cluster -> {
+      deployOnWorkers(cluster);
+      SimulatedHost busy = cluster.leader();
+      SimulatedHost next = cluster.follower();
+      busy.namedPool.hold();
+
+      cluster.command(busy, "cluster_move", Value.of(next.log.id()));
+      cluster.world.run(500);
+      if (losesLeadership) {
+        cluster.consensus.elect(next.log, true);
+      }
+      cluster.world.run(7_000);
+      assertThat(closedAt).isEmpty();
+      busy.namedPool.release();
+      cluster.world.run(1_000);
+
+      assertThat(closedAt).containsExactly(busy);
+      assertThat(raise(cluster)).isEqualTo(Value.of(1002));
+      assertThat(cluster.world.transcript().stream().anyMatch(line -> line.contains("its context was busy for 5 s")))
+          .isEqualTo(!losesLeadership);
     });
   }
 
