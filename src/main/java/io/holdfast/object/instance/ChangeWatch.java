@@ -13,6 +13,7 @@ import java.util.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -41,14 +42,6 @@ final class ChangeWatch extends IdleRounds.Member {
   private static final long WORKER_NANOS = 25_000;
   private static final List<Class<?>> THREADS = List.of(Executor.class, Thread.class, Timer.class);
 
-  /** The object. It is called on its context. */
-  interface Owner {
-    /** @param changed to be stored before any later state; null if it is the same, which may still need storing */
-    void found(DictValue changed);
-
-    void cannotStore(String why);
-  }
-
   /** Runs a method of the instance, and returns its result or its Future. */
   interface MethodRun {
     Object run() throws Throwable;
@@ -68,7 +61,8 @@ final class ChangeWatch extends IdleRounds.Member {
   private final ContextActivity activity;
   private final IdleRounds rounds;
   private final ClassNotes notes;
-  private final Owner owner;
+  private final Consumer<DictValue> store; // before any later state; null if it is the same, which may be unstored
+  private final Consumer<String> cannotStore;
   private final boolean isOnLoop;
   private final AtomicBoolean isPlanned = new AtomicBoolean();
   private final AtomicBoolean isWriting = new AtomicBoolean(); // set lazily, to spare each call two fences
@@ -86,12 +80,13 @@ final class ChangeWatch extends IdleRounds.Member {
   private boolean awaitsReads;
 
   ChangeWatch(ObjectEnvironment host, InstanceState state, ContextActivity activity, IdleRounds rounds,
-      ClassNotes notes, Owner owner) {
+      ClassNotes notes, Consumer<DictValue> store, Consumer<String> cannotStore) {
     this.host = host;
     this.state = state;
     this.activity = activity;
     this.rounds = rounds;
-    this.owner = owner;
+    this.store = store;
+    this.cannotStore = cannotStore;
     this.notes = notes;
     isOnLoop = activity.context().isEventLoopContext();
   }
@@ -327,7 +322,7 @@ final class ChangeWatch extends IdleRounds.Member {
   }
 
   private void take(Comparison found, boolean followsRead) {
-    owner.found(found.changed);
+    store.accept(found.changed);
     notes.tellWarnings(state);
     if (found.changed != null && followsRead && !found.isOfContext) {
       activeMs = host.clock().nowMs();
@@ -341,7 +336,7 @@ final class ChangeWatch extends IdleRounds.Member {
     if (found.isRaced && nowMs - racingSinceMs < LONGEST_RACE_MS) {
       plan();
     } else if (found.failure != null) {
-      owner.cannotStore(found.failure.getMessage());
+      cannotStore.accept(found.failure.getMessage());
     }
   }
 
@@ -358,7 +353,7 @@ final class ChangeWatch extends IdleRounds.Member {
   // ---------------------------------------------------------------- the last comparison
 
   /**
-   * Compares a last time, and stops. No call may be open. Completes when the owner has the result.
+   * Compares a last time, and stops. No call may be open. Completes when the object has the result.
    *
    * @param close runs in the same task as the comparison, so that no timer fires in between
    */
@@ -384,7 +379,7 @@ final class ChangeWatch extends IdleRounds.Member {
           host.clock().after(RACE_PAUSE_MS, () -> finish(close, endMs, done));
           return;
         } else if (found.failure != null) {
-          owner.cannotStore(found.failure.getMessage());
+          cannotStore.accept(found.failure.getMessage());
         }
         done.complete();
       });

@@ -24,13 +24,13 @@ import io.holdfast.overview.Who;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -69,31 +69,16 @@ public final class StandingInstance extends DescribedInstance {
   private long refusedSinceMs = NEVER;
   private StateBecame unstored; // a state that no call has made, while the journal lacks it
 
-  /** One instance, from the call of its factory until it is closed. */
-  private static final class Life {
-    private final Deployed deployed;
-    private final Promise<Void> begun = Promise.promise();
-    private final Promise<Void> closed = Promise.promise();
-    private ObjectDeployment contexts;
-    private InstanceReferences references;
-    private ContextActivity activity; // null if it has no state
-    private ChangeWatch watch; // the same, and null until it serves
-    private boolean isFinishing;
-    private boolean isShut; // on the context of its methods
-    private volatile Object instance; // null until the factory has returned
-    private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
-    private Unknown abortion; // null unless the call that is awaited was aborted
-    private volatile boolean isLeaving;
-    private volatile boolean isAbandoned; // nothing of its last call is stored
-
-    Life(Deployed deployed) {
-      this.deployed = deployed;
-    }
-
-    boolean serves() {
-      return begun.future().succeeded() && !isLeaving;
-    }
-  }
+  /**
+   * The phases of a {@link Life}. Only a serving one takes calls. A finishing one compares its state a last time.
+   *
+   * <pre>
+   * STARTING --made--> SERVING --retired or abandoned--> DRAINING --no call runs--> FINISHING
+   *    | retired, or failed                                 | nothing to store         | compared, late, or ended
+   * CANCELLED --its factory has returned, or hangs-------> GONE <----------------------+
+   * </pre>
+   */
+  private enum Phase { STARTING, CANCELLED, SERVING, DRAINING, FINISHING, GONE }
 
   private record Made(InstanceState state, DictValue toStore, boolean holdsThreads) {
   }
@@ -149,7 +134,7 @@ public final class StandingInstance extends DescribedInstance {
     isSuspended = true;
     follow();
     if (life != null) {
-      abandonCalls(life, "had to move");
+      life.abandonCalls("had to move");
     }
     return lastClosed.transform(closed -> onContext(() -> lastDisposed.mapEmpty()));
   }
@@ -178,241 +163,247 @@ public final class StandingInstance extends DescribedInstance {
       failures = 0;
     }
     if (life != null && life.deployed != wanted) {
-      retire();
+      life.retire();
     } else if (life == null && wanted != null && failed == null) {
-      begin(wanted);
+      new Life(wanted).start();
     }
   }
 
-  private void begin(Deployed deployed) {
-    Life own = new Life(deployed);
-    life = own;
-    boolean hasState = deployed.recipe.hasState();
-    own.activity = hasState ? new ContextActivity() : null;
-    own.contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), own.activity);
-    own.references = newReferences(deployed.type.model(), () -> own.instance,
-        hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
-    StateBecame stored = unstored != null ? unstored : kept;
-    Future<?> earlier = Future.join(deployed.closed, lastClosed);
-    lastClosed = own.closed.future();
-    deployed.closed = lastClosed;
-    Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
-        + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
-    atMost(earlier).onComplete(free -> own.contexts.methods().runOnContext(there -> {
-      Future<Made> made = Future.succeededFuture().map(now -> own.isLeaving ? null : make(own, stored));
-      host().run(() -> {
-        slow.stop();
-        made(own, made);
-      });
-    }));
+  private boolean serves() {
+    return life != null && life.is(Phase.SERVING);
   }
 
-  /** On the context of its methods, so that its timers and clients end with it. */
-  private static Made make(Life own, StateBecame stored) {
-    Recipe recipe = own.deployed.recipe;
-    own.instance = recipe.newInstance();
-    InstanceState state = recipe.stateOf(own.instance);
-    if (state == null) {
-      recipe.runHooks(own.instance, state);
-      return new Made(null, null, false);
-    } else if (own.deployed.rules.isReentrant()) {
-      throw new BadArguments(CallRules.NOT_WITH_STATE);
+  /** One instance, from the call of its factory until it is closed. It is the object's {@code life} until GONE. */
+  private final class Life {
+    private final Deployed deployed;
+    private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.STARTING);
+    private final Promise<Void> begun = Promise.promise();
+    private final Promise<Void> closed = Promise.promise();
+    private ObjectDeployment contexts;
+    private InstanceReferences references;
+    private ChangeWatch watch; // null if it has no state, and until it serves
+    private boolean isShut; // on the context of its methods
+    private volatile Object instance; // null until the factory has returned
+    private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
+    private Unknown abortion; // null unless the call that is awaited was aborted
+    private volatile boolean isAbandoned; // nothing of its last call is stored
+
+    Life(Deployed deployed) {
+      this.deployed = deployed;
     }
-    state.scope = own.references.scopeOfState();
-    DictValue restored =
-        state.scope.apply(() -> stored == null ? state.first() : state.take(stored.version(), stored.state()));
-    recipe.runHooks(own.instance, state);
-    DictValue hooked = recipe.hasHooks() ? state.compare() : null;
-    state.review();
-    return new Made(state, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(own.instance.getClass()));
-  }
 
-  private void made(Life own, AsyncResult<Made> made) {
-    if (own.isLeaving) {
-      own.begun.tryComplete();
-      release(own);
-      dispose(own);
-    } else if (made.failed()) {
-      fail(own, Call.errorOf(made.cause()));
-    } else {
-      state = made.result().state;
-      if (made.result().toStore != null) {
-        unstored = new StateBecame(state.version(), made.result().toStore);
+    boolean is(Phase asked) {
+      return phase.get() == asked;
+    }
+
+    void start() {
+      life = this;
+      boolean hasState = deployed.recipe.hasState();
+      ContextActivity activity = hasState ? new ContextActivity() : null;
+      contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), activity);
+      references = newReferences(deployed.type.model(), () -> instance,
+          hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
+      StateBecame stored = unstored != null ? unstored : kept;
+      Future<?> earlier = Future.join(deployed.closed, lastClosed);
+      lastClosed = closed.future();
+      deployed.closed = lastClosed;
+      Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
+          + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
+      atMost(earlier).onComplete(free -> contexts.methods().runOnContext(there -> {
+        Future<Made> made = Future.succeededFuture().map(now -> is(Phase.STARTING) ? make(stored) : null);
+        host().run(() -> {
+          slow.stop();
+          if (!is(Phase.STARTING)) {
+            begun.tryComplete();
+            end();
+          } else if (made.failed()) {
+            fail(Call.errorOf(made.cause()));
+          } else {
+            serve(made.result(), activity);
+          }
+        });
+      }));
+    }
+
+    /** On the context of its methods, so that its timers and clients end with it. */
+    private Made make(StateBecame stored) {
+      Recipe recipe = deployed.recipe;
+      instance = recipe.newInstance();
+      InstanceState own = recipe.stateOf(instance);
+      if (own == null) {
+        recipe.runHooks(instance, null);
+        return new Made(null, null, false);
+      } else if (deployed.rules.isReentrant()) {
+        throw new BadArguments(CallRules.NOT_WITH_STATE);
       }
-      adopt(own.instance, own.contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
-          own.references);
-      following(own.deployed.rules);
-      become(own.deployed.type.model(), own.contexts.methods());
-      own.deployed.succeeded();
+      own.scope = references.scopeOfState();
+      DictValue restored =
+          own.scope.apply(() -> stored == null ? own.first() : own.take(stored.version(), stored.state()));
+      recipe.runHooks(instance, own);
+      DictValue hooked = recipe.hasHooks() ? own.compare() : null;
+      own.review();
+      return new Made(own, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(instance.getClass()));
+    }
+
+    private void serve(Made made, ContextActivity activity) {
+      state = made.state;
+      if (made.toStore != null) {
+        unstored = new StateBecame(state.version(), made.toStore);
+      }
+      adopt(instance, contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
+          references);
+      following(deployed.rules);
+      become(deployed.type.model(), contexts.methods());
+      deployed.succeeded();
       failures = 0;
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
       if (state != null) {
-        own.deployed.notes.tellFields(state);
-        own.watch = new ChangeWatch(host(), state, own.activity, recipes.rounds, own.deployed.notes,
-            ownerOf(own, state.version()));
-        own.watch.start(made.result().holdsThreads);
+        deployed.notes.tellFields(state);
+        watch = new ChangeWatch(host(), state, activity, recipes.rounds, deployed.notes, this::found,
+            StandingInstance.this::reportUnstored);
+        watch.start(made.holdsThreads);
       }
-      own.begun.complete();
+      phase.set(Phase.SERVING);
+      begun.complete();
       storeSoon();
       tellCalls();
     }
-  }
 
-  /** Takes what an instance changes without a call. */
-  private ChangeWatch.Owner ownerOf(Life own, long version) {
-    return new ChangeWatch.Owner() {
-      @Override
-      public void found(DictValue changed) {
-        if (life == own && changed != null) {
-          unstored = new StateBecame(version, changed);
+    /** A factory may succeed later. A class that cannot take the state never will. */
+    private void fail(HoldfastException why) {
+      failed = deployed;
+      failure = why;
+      deployed.failed(why, host().clock().nowMs());
+      host().stateIsUnfit(why.getMessage());
+      if (why instanceof Failed) {
+        host().clock().after(FACTORY_PAUSES.pauseMs(failures++), () -> {
+          if (failed == deployed && life == null && wanted() == deployed) {
+            failed = null;
+            new Life(deployed).start();
+          }
+        });
+      }
+      phase.set(Phase.CANCELLED);
+      begun.fail(why);
+      end();
+    }
+
+    /** Takes what the instance has changed without a call. */
+    private void found(DictValue changed) {
+      if (!is(Phase.GONE) && changed != null) {
+        unstored = new StateBecame(state.version(), changed);
+      }
+      storeSoon();
+    }
+
+    /** It takes no more calls. On any thread, and perhaps long after it has left. Returns whether it still served. */
+    boolean drain() {
+      return phase.compareAndSet(Phase.SERVING, Phase.DRAINING);
+    }
+
+    /** Nothing of its last call is stored, so a new instance takes the stored state. On any thread. */
+    void abandon() {
+      isAbandoned = true;
+      drain();
+    }
+
+    /** The object wants another instance, or none. */
+    void retire() {
+      if (phase.compareAndSet(Phase.STARTING, Phase.CANCELLED)) {
+        // It is closed when its factory returns, but a factory that hangs must not hold up an undeployment.
+        atMost(begun.future()).onComplete(late -> {
+          if (begun.tryComplete()) {
+            release();
+            closed.tryComplete();
+          }
+        });
+      } else if (drain()) {
+        if (running.isEmpty() || whyEnded() != null) {
+          close();
+        } else {
+          host().clock().after(FAREWELL_MS, () -> abandonCalls("was undeployed"));
         }
-        storeSoon();
       }
-
-      @Override
-      public void cannotStore(String why) {
-        reportUnstored(why);
-      }
-    };
-  }
-
-  private void storeSoon() {
-    if (unstored != null && !willStore) {
-      willStore = true;
-      nextTurn(() -> {
-        willStore = false;
-        catchUp();
-      });
     }
-  }
 
-  private void reportUnstored(String why) {
-    host().lost(new Loss(objectName(), ownReference().type(), Loss.Outcome.FAILED, "attempts to store its state", 1, 0,
-        "A change outside a call is lost with this instance, because " + why));
-  }
-
-  /** A factory may succeed later. A class that cannot take the state never will. */
-  private void fail(Life own, HoldfastException why) {
-    failed = own.deployed;
-    failure = why;
-    failed.failed(why, host().clock().nowMs());
-    host().stateIsUnfit(why.getMessage());
-    if (why instanceof Failed) {
-      host().clock().after(FACTORY_PAUSES.pauseMs(failures++), () -> {
-        if (failed == own.deployed && life == null && wanted() == failed) {
-          failed = null;
-          begin(own.deployed);
+    void abandonCalls(String event) {
+      for (Promise<Object> answer : List.copyOf(running.values())) {
+        if (!answer.future().isComplete()) {
+          abandon(); // first, because the call may end inside the next line
+          answer.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance " + event
+              + ". Nothing of it is stored, but it may have had other effects"));
         }
-      });
+      }
     }
-    own.isLeaving = true;
-    own.begun.fail(why);
-    close(own);
-  }
 
-  private void retire() {
-    Life own = life;
-    if (own.isLeaving) {
-      return;
+    /** It waits for no call any more. An object that has ended can store nothing, so it skips the last comparison. */
+    void close() {
+      if (is(Phase.DRAINING) && watch != null && !watch.isStopped() && whyEnded() == null) {
+        phase.set(Phase.FINISHING);
+        Future<Void> compared = watch.finish(this::shut);
+        atMost(compared).onComplete(over -> finished(compared.isComplete()));
+      } else if (is(Phase.DRAINING) || is(Phase.FINISHING) && whyEnded() != null) {
+        end();
+      }
     }
-    own.isLeaving = true;
-    if (!own.running.isEmpty() && whyEnded() == null) {
-      host().clock().after(FAREWELL_MS, () -> abandonCalls(own, "was undeployed"));
-    } else if (own.begun.future().isComplete()) {
-      close(own);
-    } else { // it is closed when its factory returns, but a factory that hangs must not hold up an undeployment
-      atMost(own.begun.future()).onComplete(late -> {
-        if (own.begun.tryComplete()) {
-          release(own);
-          own.closed.tryComplete();
+
+    private void finished(boolean isCompared) {
+      if (is(Phase.GONE)) {
+        return;
+      }
+      String refusal = unstored == null ? null : host().journal().refusal(false);
+      if (!isCompared) {
+        reportUnstored("its context was busy for " + FAREWELL_MS / 1000 + " s when it ended; let its handlers return");
+      } else if (refusal != null) {
+        reportUnstored("the journal refuses it: " + refusal);
+      }
+      end();
+      if (!isCompared) { // a second wait would not help
+        closed.tryComplete();
+      }
+    }
+
+    /** The object no longer has this instance. */
+    private void release() {
+      if (phase.getAndSet(Phase.GONE) != Phase.GONE) {
+        life = null;
+        state = null;
+        if (watch != null) {
+          watch.stop();
         }
-      });
-    }
-  }
-
-  private void abandonCalls(Life own, String event) {
-    for (Promise<Object> answer : List.copyOf(own.running.values())) {
-      if (!answer.future().isComplete()) {
-        own.isAbandoned = true; // first, because the call may end inside the next line
-        answer.tryFail(new Unknown("a call of '" + objectName() + "' was still running when its instance " + event
-            + ". Nothing of it is stored, but it may have had other effects"));
+        adopt(null, null, null);
+        become(null, null);
+        follow();
+        tellCalls();
       }
     }
-  }
 
-  private void close(Life own) {
-    if (life != own) {
-      return;
-    } else if (own.watch == null || own.watch.isStopped() && !own.isFinishing || whyEnded() != null) {
-      release(own);
-      dispose(own);
-    } else if (!own.isFinishing) {
-      own.isFinishing = true;
-      Future<Void> compared = own.watch.finish(shutting(own));
-      atMost(compared).onComplete(over -> finished(own, compared.isComplete()));
+    /** Releases the instance, and closes it. */
+    private void end() {
+      boolean wasCompared = is(Phase.FINISHING);
+      release();
+      references.end(whyEnded());
+      lastDisposed = Future.future(done -> contexts.methods().runOnContext(there -> {
+        shut();
+        done.complete();
+      }));
+      // A call that waited for this instance has held up the turn that stores the last change. Both have run by then.
+      atMost(wasCompared ? lastDisposed.compose(gone -> onContext(StandingInstance.this::lastKept)) : lastDisposed)
+          .onComplete(over -> closed.tryComplete());
     }
-  }
 
-  private void finished(Life own, boolean isCompared) {
-    if (life != own) {
-      return;
-    }
-    String refusal = unstored == null ? null : host().journal().refusal(false);
-    if (!isCompared) {
-      reportUnstored("its context was busy for " + FAREWELL_MS / 1000 + " s when it ended; let its handlers return");
-    } else if (refusal != null) {
-      reportUnstored("the journal refuses it: " + refusal);
-    }
-    release(own);
-    dispose(own);
-    if (!isCompared) { // a second wait would not help
-      own.closed.tryComplete();
-    }
-  }
-
-  /** The object no longer has this instance. */
-  private void release(Life own) {
-    if (life == own) {
-      life = null;
-      state = null;
-      if (own.watch != null) {
-        own.watch.stop();
-      }
-      adopt(null, null, null);
-      become(null, null);
-      follow();
-      tellCalls();
-    }
-  }
-
-  private void dispose(Life own) {
-    own.references.end(whyEnded());
-    Runnable shutting = shutting(own);
-    Future<Void> closed = Future.future(done -> own.contexts.methods().runOnContext(there -> {
-      shutting.run();
-      done.complete();
-    }));
-    lastDisposed = closed;
-    // A call that waited for this instance has held up the turn that stores the last change. Both have run by then.
-    atMost(own.isFinishing ? closed.compose(gone -> onContext(this::lastKept)) : closed)
-        .onComplete(over -> own.closed.tryComplete());
-  }
-
-  /** Returns the task that closes the instance on the context of its methods, unless an earlier one has. */
-  private Runnable shutting(Life own) {
-    String name = objectName();
-    OperationContext closing = new OperationContext(own.contexts.methods(),
-        Origin.of(name, ownReference().incarnation(), OF_CLOSE, null), "close", null);
-    return () -> {
-      if (!own.isShut) {
-        own.isShut = true;
-        Runnable leave = closing.enter();
-        PlainObject.close(name, own.instance);
+    /** On the context of its methods. The last comparison may have done it already. */
+    private void shut() {
+      if (!isShut) {
+        isShut = true;
+        Origin origin = Origin.of(objectName(), ownReference().incarnation(), OF_CLOSE, null);
+        Runnable leave = new OperationContext(contexts.methods(), origin, "close", null).enter();
+        PlainObject.close(objectName(), instance);
         leave.run();
-        own.contexts.close(Future::succeededFuture);
+        contexts.close(Future::succeededFuture);
       }
-    };
+    }
   }
 
   /** Completes on the object's context. A method that hangs on a worker would hold up everything behind it. */
@@ -432,16 +423,17 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected void closed() {
     host().stateIsUnfit(null);
-    if (life != null) {
-      life.isLeaving = false; // it waits for no call any more
-      retire();
+    Life own = life;
+    if (own != null) {
+      own.retire();
+      own.close(); // also if it had retired before, and was waiting
     }
   }
 
   /** The call has left a state that cannot be stored, so a new instance takes the last one that was. */
   @Override
   void stateIsLost(HoldfastException why) {
-    life.isLeaving = true;
+    life.drain();
     life.watch.stop();
   }
 
@@ -449,7 +441,7 @@ public final class StandingInstance extends DescribedInstance {
 
   @Override
   protected void prepare(Call call) {
-    if (life != null && life.serves() || !needsClass(call)) {
+    if (serves() || !needsClass(call)) {
       super.prepare(call);
       return;
     }
@@ -462,8 +454,9 @@ public final class StandingInstance extends DescribedInstance {
       throw holdUntil(news.future().onComplete(told -> end.stop()));
     } else if (!call.operation().equals(CommonNames.DESCRIBE) || CommonNames.mayMeanMethod(call.data())
         && call.arguments().overload() != null) {
-      String why = failed != null || failures > 0 ? failure.getMessage() : "it is not deployed at " + node()
-          + "; deploy its SharedVerticle on every node, or remove its data with 'holdfast call NAME drop'";
+      String why = failed != null || failures > 0 ? failure.getMessage() : "it is not deployed at "
+          + recipes.runner().node() + "; deploy its SharedVerticle on every node, or remove its data with "
+          + "'holdfast call NAME drop'";
       host().stateIsUnfit(why);
       throw new Unavailable("'" + objectName() + "' cannot be used now: " + why);
     }
@@ -483,8 +476,19 @@ public final class StandingInstance extends DescribedInstance {
     told.complete();
   }
 
-  private String node() {
-    return recipes.runner().node();
+  private void storeSoon() {
+    if (unstored != null && !willStore) {
+      willStore = true;
+      nextTurn(() -> {
+        willStore = false;
+        catchUp();
+      });
+    }
+  }
+
+  private void reportUnstored(String why) {
+    host().lost(new Loss(objectName(), ownReference().type(), Loss.Outcome.FAILED, "attempts to store its state", 1, 0,
+        "A change outside a call is lost with this instance, because " + why));
   }
 
   /** Before the first call, because a state may begin with a random value that a read would show. */
@@ -540,8 +544,7 @@ public final class StandingInstance extends DescribedInstance {
   private static Object withoutChild(Life own, OperationModel operation, Object result) {
     String refusal = own.references.refusalOf(operation.plain(), result);
     if (refusal != null) {
-      own.isAbandoned = true;
-      own.isLeaving = true;
+      own.abandon();
       throw new Failed("TypeError", "the call ran, but its changes were taken back: " + refusal);
     }
     return result;
@@ -571,7 +574,7 @@ public final class StandingInstance extends DescribedInstance {
 
   @Override
   protected Who whoAwaits(int most) {
-    return life != null && life.serves() ? super.whoAwaits(most) : null;
+    return serves() ? super.whoAwaits(most) : null;
   }
 
   @Override
@@ -580,8 +583,7 @@ public final class StandingInstance extends DescribedInstance {
     own.running.remove(running());
     HoldfastException refused = own.abortion;
     if (refused != null) { // only now: a new instance for each thread that hangs would use up the worker pool
-      own.isAbandoned = true;
-      own.isLeaving = true;
+      own.abandon();
     }
     if (!operation.reads() && state != null && !own.isAbandoned) {
       keepAnswer();
@@ -599,8 +601,8 @@ public final class StandingInstance extends DescribedInstance {
       references = null;
       own.references.end(whyEnded());
     }
-    if (own.isLeaving && own.running.isEmpty()) {
-      host().run(() -> close(own)); // the result is read first, and may be a part of the instance
+    if (!own.is(Phase.SERVING) && own.running.isEmpty()) {
+      host().run(own::close); // the result is read first, and may be a part of the instance
     }
     return refused;
   }
@@ -621,7 +623,7 @@ public final class StandingInstance extends DescribedInstance {
     Deployed deployed = recipes.find(objectName());
     super.describe(details);
     details.accept(KIND, Value.of(deployed == null ? "nothing" : deployed.recipe.kind()));
-    details.accept("node", life != null && life.serves() ? Value.of(node()) : Value.none());
+    details.accept("node", serves() ? Value.of(recipes.runner().node()) : Value.none());
     if (state != null && !state.leftOut().isEmpty()) {
       details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
     }
