@@ -309,7 +309,6 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
   }
 
   /** See {@link ObjectMove#weigh}. Callable from any thread. */
-  @ApiStatus.Internal
   public Future<Long> weigh() {
     return ask(() -> Future.succeededFuture(runtime.move().weigh()));
   }
@@ -376,7 +375,6 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
   }
 
   /** Rewrites its scratch files without the data that it has removed. Callable from any thread. */
-  @ApiStatus.Internal
   public Future<Void> eraseRemoved() {
     return ask(() -> runtime.ask(runtime::eraseRemoved).compose(begun -> begun));
   }

@@ -181,7 +181,8 @@ public final class Conversions {
     return container(type, this::key, contents);
   }
 
-  public Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys, Function<JavaType, Conversion> contents) {
+  public Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys,
+      Function<JavaType, Conversion> contents) {
     Class<?> raw = type.getRawClass();
     if (raw == Optional.class) {
       return optional(contents.apply(type.containedTypeOrUnknown(0)));

@@ -123,7 +123,8 @@ public final class ObjectSessions {
    * @param toConfirm whether that goes back if the session ends before it has confirmed the answer
    * @return whether it does
    */
-  public boolean keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed, boolean toConfirm) {
+  public boolean keep(Call call, Value result, HoldfastException failure, List<BooleanSupplier> removed,
+      boolean toConfirm) {
     if (call.caller().repeatable() && (call.madeFacts() || stopsItsCopies(call, failure))) {
       ObjectSession session = find(call.caller().session());
       if (session != null && !session.isRead(call.caller().callId())) {
