@@ -10,6 +10,7 @@ import io.holdfast.model.binding.checks.Rings;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.schema.ValueParts;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
@@ -33,24 +34,17 @@ public final class JavaValues {
   /** Classes whose objects are of other classes at run time, which nobody names. */
   private static final List<Class<?>> EXTENDED = List.of(CharSequence.class, Buffer.class, ZoneId.class);
 
-  private static final ClassValue<Conversion> BY_CLASS = new ClassValue<>() {
-    @Override
-    protected Conversion computeValue(Class<?> type) {
-      for (Class<?> each : EXTENDED) {
-        if (each.isAssignableFrom(type)) {
-          return ScalarConversions.of(each);
-        }
+  private static final ClassValue<Conversion> BY_CLASS = new PerClass<>(type -> {
+    for (Class<?> each : EXTENDED) {
+      if (each.isAssignableFrom(type)) {
+        return ScalarConversions.of(each);
       }
-      return new Conversions(Conversions.TypeUse.PLAIN_RESULT).of(type, TypeBindings.emptyBindings());
     }
-  };
+    return new Conversions(Conversions.TypeUse.PLAIN_RESULT).of(type, TypeBindings.emptyBindings());
+  });
 
-  private static final ClassValue<Conversion> READ_AS = new ClassValue<>() {
-    @Override
-    protected Conversion computeValue(Class<?> type) {
-      return new Conversions(Conversions.TypeUse.ANY).of(type, TypeBindings.emptyBindings());
-    }
-  };
+  private static final ClassValue<Conversion> READ_AS = new PerClass<>(type ->
+      new Conversions(Conversions.TypeUse.ANY).of(type, TypeBindings.emptyBindings()));
 
   private JavaValues() {
   }

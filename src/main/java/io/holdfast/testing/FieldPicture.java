@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -39,31 +40,20 @@ import java.util.stream.Stream;
  */
 record FieldPicture(Map<String, List<String>> stored, Map<String, List<String>> unstored) implements Serializable {
   private static final int LONGEST_PATH = 200;
-  private static final ClassValue<Boolean> IS_GIVEN = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return type.isHidden() || type.isSynthetic() || Dependencies.include(type);
-    }
-  };
-  private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
-    @Override
-    protected List<Field> computeValue(Class<?> type) {
-      return Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
+  private static final ClassValue<Boolean> IS_GIVEN = new PerClass<>(type ->
+      type.isHidden() || type.isSynthetic() || Dependencies.include(type));
+  private static final ClassValue<List<Field>> FIELDS = new PerClass<>(type ->
+      Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
           .flatMap(each -> Stream.of(each.getDeclaredFields()))
-          .filter(each -> !Modifier.isStatic(each.getModifiers()) && each.trySetAccessible()).toList();
-    }
-  };
+          .filter(each -> !Modifier.isStatic(each.getModifiers()) && each.trySetAccessible()).toList());
   /** The methods that list the hash tables of Guava and Eclipse Collections which are not maps of the JDK. */
-  private static final ClassValue<Optional<Method>> ENTRIES = new ClassValue<>() {
-    @Override
-    protected Optional<Method> computeValue(Class<?> type) {
-      String name = type.getName().equals("com.google.common.collect.LinkedHashMultimap") ? "entries"
-          : type.getName().startsWith("org.eclipse.collections.impl.map.") ? "keyValuesView" : null;
-      return name == null ? Optional.empty() : Stream.of(type.getMethods())
-          .filter(each -> each.getName().equals(name) && each.getParameterCount() == 0 && each.trySetAccessible())
-          .findAny();
-    }
-  };
+  private static final ClassValue<Optional<Method>> ENTRIES = new PerClass<>(type -> {
+    String name = type.getName().equals("com.google.common.collect.LinkedHashMultimap") ? "entries"
+        : type.getName().startsWith("org.eclipse.collections.impl.map.") ? "keyValuesView" : null;
+    return name == null ? Optional.empty() : Stream.of(type.getMethods())
+        .filter(each -> each.getName().equals(name) && each.getParameterCount() == 0 && each.trySetAccessible())
+        .findAny();
+  });
   /** The text of {@code Object}, which has an identity in it. */
   private static final Pattern IDENTITY = Pattern.compile("(?<=\\w)@[0-9a-f]{1,8}\\b");
 

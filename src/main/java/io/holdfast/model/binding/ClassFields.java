@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.util.IgnorePropertiesUtil;
 import io.holdfast.model.binding.beans.BeanConversion;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.model.binding.records.RecordMapper;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -45,32 +46,25 @@ public final class ClassFields {
     }
   }
 
-  private static final ClassValue<List<OneField>> FIELDS = new ClassValue<>() {
-    @Override
-    protected List<OneField> computeValue(Class<?> type) {
-      List<Field> fields = new ArrayList<>();
-      List<Method> methods = new ArrayList<>();
-      for (Class<?> each = type; !isOfJava(each) && !each.isSynthetic(); each = each.getSuperclass()) {
-        Arrays.stream(each.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers())
-            && !field.isSynthetic() && field.trySetAccessible()).forEach(fields::add);
-        Arrays.stream(each.getDeclaredMethods()).filter(method -> !Modifier.isStatic(method.getModifiers())
-            && method.getParameterCount() == 0 && method.getReturnType() != void.class && method.trySetAccessible())
-            .forEach(methods::add);
-      }
-      Set<String> written = fields.isEmpty() ? Set.of() : written(type, fields);
-      return fields.stream().map(field -> describe(type, field, written.contains(field.getName()), methods)).toList();
+  private static final ClassValue<List<OneField>> FIELDS = new PerClass<>(type -> {
+    List<Field> fields = new ArrayList<>();
+    List<Method> methods = new ArrayList<>();
+    for (Class<?> each = type; !isOfJava(each) && !each.isSynthetic(); each = each.getSuperclass()) {
+      Arrays.stream(each.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers())
+          && !field.isSynthetic() && field.trySetAccessible()).forEach(fields::add);
+      Arrays.stream(each.getDeclaredMethods()).filter(method -> !Modifier.isStatic(method.getModifiers())
+          && method.getParameterCount() == 0 && method.getReturnType() != void.class && method.trySetAccessible())
+          .forEach(methods::add);
     }
-  };
+    Set<String> written = fields.isEmpty() ? Set.of() : written(type, fields);
+    return fields.stream().map(field -> describe(type, field, written.contains(field.getName()), methods)).toList();
+  });
 
-  private static final ClassValue<Boolean> FLAT = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> record) {
-      return hasCompilersEquals(record)
+  private static final ClassValue<Boolean> FLAT = new PerClass<>(record ->
+      hasCompilersEquals(record)
           && Arrays.stream(record.getRecordComponents()).map(RecordComponent::getType).allMatch(type ->
               type.isPrimitive() || type.isEnum()
-                  || ObjectContents.isScalar(type) && Modifier.isFinal(type.getModifiers()));
-    }
-  };
+                  || ObjectContents.isScalar(type) && Modifier.isFinal(type.getModifiers())));
 
   private ClassFields() {
   }

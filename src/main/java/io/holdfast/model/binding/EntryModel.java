@@ -6,6 +6,7 @@ import io.holdfast.model.binding.beans.HiddenProperties;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.schema.ReadPolicy;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -22,12 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class EntryModel {
   /** Version 0.3 had no entries, so they have this form whatever the setting says. */
   public static final RecordForm FORM = RecordForm.ANNOTATED_ONLY;
-  private static final ClassValue<EntryModel> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected EntryModel computeValue(Class<?> type) {
-      return new EntryModel(type);
-    }
-  };
+  private static final ClassValue<EntryModel> OF_CLASS = new PerClass<>(EntryModel::new);
   private static final Set<Class<?>> IMMUTABLE = Set.of(String.class, Boolean.class, Character.class, Byte.class,
       Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
       UUID.class, URI.class);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
@@ -20,14 +21,10 @@ import org.jetbrains.annotations.ApiStatus;
 /** Finds Jackson's annotations on records. It uses reflection alone, so that other records never load a mapper. */
 @ApiStatus.Internal
 public final class JacksonMarks {
-  private static final ClassValue<Boolean> OF_RECORD = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> record) {
-      return annotations(record).anyMatch(JacksonMarks::matters)
+  private static final ClassValue<Boolean> OF_RECORD = new PerClass<>(record ->
+      annotations(record).anyMatch(JacksonMarks::matters)
           || Arrays.stream(record.getRecordComponents())
-              .anyMatch(component -> component.getType().isAnnotationPresent(JsonIgnoreType.class));
-    }
-  };
+              .anyMatch(component -> component.getType().isAnnotationPresent(JsonIgnoreType.class)));
 
   private JacksonMarks() {
   }

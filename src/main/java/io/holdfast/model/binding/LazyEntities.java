@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ser.BeanSerializer;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.util.NameTransformer;
+import io.holdfast.system.PerClass;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -26,14 +27,10 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class LazyEntities extends BeanSerializerModifier {
   private static final long serialVersionUID = 1;
-  private static final ClassValue<Optional<Method>> INITIALIZER = new ClassValue<>() {
-    @Override
-    protected Optional<Method> computeValue(Class<?> type) {
-      return Stream.of(type.getInterfaces()).filter(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"))
+  private static final ClassValue<Optional<Method>> INITIALIZER = new PerClass<>(type ->
+      Stream.of(type.getInterfaces()).filter(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"))
           .flatMap(each -> Stream.of(each.getMethods()))
-          .filter(each -> each.getName().equals("getHibernateLazyInitializer")).findAny();
-    }
-  };
+          .filter(each -> each.getName().equals("getHibernateLazyInitializer")).findAny());
 
   public static boolean isProxy(Class<?> type) {
     return INITIALIZER.get(type).isPresent();

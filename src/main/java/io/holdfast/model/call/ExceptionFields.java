@@ -19,6 +19,7 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.system.BareConstructors;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
@@ -58,12 +59,7 @@ public final class ExceptionFields {
       "java.nio.file.FileSystemException", List.of("File", "OtherFile", "Reason"));
   private static final Set<Class<?>> HARMLESS = Set.of(JsonProperty.class, JsonGetter.class, JsonAlias.class,
       JsonIgnore.class, JsonInclude.class, JsonFormat.class, JsonDeserialize.class);
-  private static final ClassValue<ExceptionFields> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected ExceptionFields computeValue(Class<?> type) {
-      return new ExceptionFields(type);
-    }
-  };
+  private static final ClassValue<ExceptionFields> OF_CLASS = new PerClass<>(ExceptionFields::new);
 
   private final Class<?> type;
   private final Class<?> base;

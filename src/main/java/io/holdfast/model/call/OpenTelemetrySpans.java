@@ -1,5 +1,6 @@
 package io.holdfast.model.call;
 
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -10,17 +11,14 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenTelemetrySpans {
   private static final String OF_VERTX = "io.vertx.tracing.opentelemetry.Operation";
-  private static final ClassValue<Optional<OpenTelemetrySpans>> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected Optional<OpenTelemetrySpans> computeValue(Class<?> type) {
-      try {
-        return Optional.ofNullable(type.getName().equals(OF_VERTX) ? new OpenTelemetrySpans(type) : null);
-      } catch (ReflectiveOperationException | RuntimeException e) {
-        warn(e);
-        return Optional.empty();
-      }
+  private static final ClassValue<Optional<OpenTelemetrySpans>> OF_CLASS = new PerClass<>(type -> {
+    try {
+      return Optional.ofNullable(type.getName().equals(OF_VERTX) ? new OpenTelemetrySpans(type) : null);
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      warn(e);
+      return Optional.empty();
     }
-  };
+  });
 
   private final Method span;
   private final Method setStatus;

@@ -7,6 +7,7 @@ import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.BareConstructors;
+import io.holdfast.system.PerClass;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -34,16 +35,13 @@ import java.util.stream.Stream;
  * anything that it could change.
  */
 final class NestedConstructors {
-  private static final ClassValue<Constructor<?>> BARE = new ClassValue<>() {
-    @Override
-    protected Constructor<?> computeValue(Class<?> type) {
-      try {
-        return BareConstructors.of(type, Object.class.getConstructor());
-      } catch (ReflectiveOperationException e) {
-        throw new UnfitField("needs the module jdk.unsupported to be restored; add it to the Java runtime");
-      }
+  private static final ClassValue<Constructor<?>> BARE = new PerClass<>(type -> {
+    try {
+      return BareConstructors.of(type, Object.class.getConstructor());
+    } catch (ReflectiveOperationException e) {
+      throw new UnfitField("needs the module jdk.unsupported to be restored; add it to the Java runtime");
     }
-  };
+  });
 
   private final FieldLayouts layouts;
   private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();

@@ -2,6 +2,7 @@ package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -32,21 +33,13 @@ final class StaticConstants {
       Collections.emptyList(), Collections.emptySet(), Collections.emptyMap());
   private static final int MOST_CLASSES = 1_000;
   private static final int MOST_STEPS = 3;
-  private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
-    @Override
-    protected List<Field> computeValue(Class<?> type) {
-      return Stream.of(type.getDeclaredFields()).filter(field -> Modifier.isStatic(field.getModifiers())
+  private static final ClassValue<List<Field>> FIELDS = new PerClass<>(type ->
+      Stream.of(type.getDeclaredFields()).filter(field -> Modifier.isStatic(field.getModifiers())
           && Modifier.isFinal(field.getModifiers()) && !field.isSynthetic() && !field.getType().isPrimitive()
-          && field.trySetAccessible()).toList();
-    }
-  };
-  private static final ClassValue<List<JdkAccess.Use>> USES = new ClassValue<>() {
-    @Override
-    protected List<JdkAccess.Use> computeValue(Class<?> type) {
-      return JdkAccess.usesOf(type).stream().distinct()
-          .filter(use -> !use.owner().startsWith("java.") && !use.owner().startsWith("[")).toList();
-    }
-  };
+          && field.trySetAccessible()).toList());
+  private static final ClassValue<List<JdkAccess.Use>> USES = new PerClass<>(type ->
+      JdkAccess.usesOf(type).stream().distinct()
+          .filter(use -> !use.owner().startsWith("java.") && !use.owner().startsWith("[")).toList());
 
   /** @param steps how many references lead to it from a class in the state */
   private record Used(Class<?> type, int steps) {

@@ -4,6 +4,7 @@ import static io.holdfast.model.reference.RemoteTypes.vendorOf;
 
 import io.holdfast.model.Formerly;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
@@ -26,17 +27,14 @@ import java.util.stream.Stream;
 final class StoredClasses {
   private static final String CLASS_FILE = ".class";
   /** Searched only when a stored class is missing, and then once. */
-  private static final ClassValue<List<Class<?>>> RENAMED_BESIDE = new ClassValue<>() {
-    @Override
-    protected List<Class<?>> computeValue(Class<?> type) {
-      try {
-        return markedBeside(type).stream().sorted().<Class<?>>map(name -> load(name, type.getClassLoader()))
-            .filter(each -> each != null && !formerNames(each).isEmpty()).toList();
-      } catch (IOException | URISyntaxException unreadable) {
-        return List.of();
-      }
+  private static final ClassValue<List<Class<?>>> RENAMED_BESIDE = new PerClass<>(type -> {
+    try {
+      return markedBeside(type).stream().sorted().<Class<?>>map(name -> load(name, type.getClassLoader()))
+          .filter(each -> each != null && !formerNames(each).isEmpty()).toList();
+    } catch (IOException | URISyntaxException unreadable) {
+      return List.of();
     }
-  };
+  });
 
   final ClassLoader loader;
   private final Class<?> root;

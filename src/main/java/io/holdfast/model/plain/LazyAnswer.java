@@ -1,5 +1,6 @@
 package io.holdfast.model.plain;
 
+import io.holdfast.system.PerClass;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
 import java.util.Iterator;
@@ -14,12 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class LazyAnswer {
   /** The factories of Reactor, RxJava and Mutiny that take a publisher. */
   private static final Set<String> ADAPTERS = Set.of("from", "fromPublisher", "publisher");
-  private static final ClassValue<LazyAnswer> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected LazyAnswer computeValue(Class<?> type) {
-      return new LazyAnswer(type);
-    }
-  };
+  private static final ClassValue<LazyAnswer> OF_CLASS = new PerClass<>(LazyAnswer::new);
 
   private final boolean hasMany;
   private final Object factory; // null unless the type is Mutiny's

@@ -3,6 +3,7 @@ package io.holdfast.model.plain;
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.binding.beans.PublishingBeans;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
@@ -31,15 +32,11 @@ public record LazyResult(Class<?> source, Method subscribe, boolean hasMany) {
       PUBLISHER + "|" + Pattern.quote(UNI) + "|" + RX + "(Single|Maybe|Completable|Observable)Source");
   private static final Pattern SINGLE = Pattern.compile(
       "reactor\\.core\\.publisher\\.Mono|" + Pattern.quote(UNI) + "|" + RX + "(Single|Maybe|Completable)Source");
-  private static final ClassValue<Optional<LazyResult>> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected Optional<LazyResult> computeValue(Class<?> type) {
-      return supertype(type, SOURCE).filter(source -> !PublishingBeans.isAlwaysCopied(type))
+  private static final ClassValue<Optional<LazyResult>> OF_CLASS = new PerClass<>(type ->
+      supertype(type, SOURCE).filter(source -> !PublishingBeans.isAlwaysCopied(type))
           .map(source -> new LazyResult(source, ReactiveCalls.method(source,
               source.getName().equals(UNI) ? "subscribeAsCompletionStage" : "subscribe"),
-              supertype(type, SINGLE).isEmpty()));
-    }
-  };
+              supertype(type, SINGLE).isEmpty())));
 
   /** Returns null if the type is not lazy. */
   public static LazyResult of(Class<?> type) {

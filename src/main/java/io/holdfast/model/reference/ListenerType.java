@@ -6,6 +6,7 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.plain.Signatures;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -25,12 +26,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** The events of a listener's interface. Immutable. */
 @ApiStatus.Internal
 public final class ListenerType {
-  private static final ClassValue<Map<JavaType, ListenerType>> KNOWN = new ClassValue<>() {
-    @Override
-    protected Map<JavaType, ListenerType> computeValue(Class<?> type) {
-      return new ConcurrentHashMap<>(2);
-    }
-  };
+  private static final ClassValue<Map<JavaType, ListenerType>> KNOWN = new PerClass<>(type ->
+      new ConcurrentHashMap<>(2));
 
   private final Map<Method, ListenerMethod> byMethod = new HashMap<>();
   private final Map<String, ListenerMethod> byName = new TreeMap<>();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -33,19 +34,16 @@ public final class PropertyChanges {
   public static final String SUPPORT = "java.beans.PropertyChangeSupport";
   static final String VETO = "java.beans.PropertyVetoException";
   /** The host chooses the class, so a client makes only enums, records and the scalars of the JDK. */
-  private static final ClassValue<Optional<Conversion>> AS_ITSELF = new ClassValue<>() {
-    @Override
-    protected Optional<Conversion> computeValue(Class<?> type) {
-      boolean isData = type.isEnum() || type.isRecord()
-          || RemoteTypes.isOfJdk(type) && Comparable.class.isAssignableFrom(type) && type != String.class;
-      try {
-        return !isData ? Optional.empty()
-            : Optional.of(new Conversions(Conversions.TypeUse.ANY).of(type, TypeBindings.emptyBindings()));
-      } catch (IllegalArgumentException unreadable) {
-        return Optional.empty();
-      }
+  private static final ClassValue<Optional<Conversion>> AS_ITSELF = new PerClass<>(type -> {
+    boolean isData = type.isEnum() || type.isRecord()
+        || RemoteTypes.isOfJdk(type) && Comparable.class.isAssignableFrom(type) && type != String.class;
+    try {
+      return !isData ? Optional.empty()
+          : Optional.of(new Conversions(Conversions.TypeUse.ANY).of(type, TypeBindings.emptyBindings()));
+    } catch (IllegalArgumentException unreadable) {
+      return Optional.empty();
     }
-  };
+  });
 
   private PropertyChanges() {
   }

@@ -3,6 +3,7 @@ package io.holdfast.model.reference;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import io.holdfast.system.PerClass;
 import io.vertx.core.Future;
 import java.io.Flushable;
 import java.lang.reflect.Method;
@@ -17,12 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** Decides which interfaces travel by reference. Only declarations count, never the object that implements them. */
 @ApiStatus.Internal
 public final class RemoteTypes {
-  private static final ClassValue<Boolean> IS_REMOTE = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return canBeRemote(type) && (isOfRmi(type) || isView(type) && returnsFutures(type));
-    }
-  };
+  private static final ClassValue<Boolean> IS_REMOTE = new PerClass<>(type ->
+      canBeRemote(type) && (isOfRmi(type) || isView(type) && returnsFutures(type)));
 
   private RemoteTypes() {
   }

@@ -5,6 +5,7 @@ import static io.holdfast.model.reference.RemoteTypes.vendorOf;
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.PropertyChanges;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -32,14 +33,10 @@ import javax.swing.event.EventListenerList;
  */
 final class ListenerSweep {
   private static final int MOST_VISITS = 2_000_000;
-  private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
-    @Override
-    protected List<Field> computeValue(Class<?> type) {
-      return ListenerUsage.ownClassesOf(type).flatMap(each -> Stream.of(each.getDeclaredFields()))
+  private static final ClassValue<List<Field>> FIELDS = new PerClass<>(type ->
+      ListenerUsage.ownClassesOf(type).flatMap(each -> Stream.of(each.getDeclaredFields()))
           .filter(each -> !Modifier.isStatic(each.getModifiers()) && !each.getType().isPrimitive()
-              && each.trySetAccessible()).toList();
-    }
-  };
+              && each.trySetAccessible()).toList());
 
   private final Map<Class<?>, Boolean> isOwn = new HashMap<>();
   private final Set<String> ownPackages = new HashSet<>();

@@ -2,6 +2,7 @@ package io.holdfast.object.reference;
 
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.OwnThreads;
+import io.holdfast.system.PerClass;
 import io.holdfast.system.UsedMembers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,18 +27,9 @@ final class ListenerUsage {
   private static final Pattern IS_WEAK = Pattern.compile("java/(util/WeakHashMap|lang/ref/WeakReference)\\.");
   private static final StackWalker STACK = StackWalker.getInstance(
       Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES));
-  private static final ClassValue<List<UsedMembers.MethodBody>> BODIES = new ClassValue<>() {
-    @Override
-    protected List<UsedMembers.MethodBody> computeValue(Class<?> type) {
-      return UsedMembers.byMethod(type);
-    }
-  };
-  private static final ClassValue<Boolean> HOLDS_WEAKLY = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return has(ownClassesOf(type).flatMap(each -> UsedMembers.ofAllClasses(each).stream()).toList(), IS_WEAK);
-    }
-  };
+  private static final ClassValue<List<UsedMembers.MethodBody>> BODIES = new PerClass<>(UsedMembers::byMethod);
+  private static final ClassValue<Boolean> HOLDS_WEAKLY = new PerClass<>(type ->
+      has(ownClassesOf(type).flatMap(each -> UsedMembers.ofAllClasses(each).stream()).toList(), IS_WEAK));
 
   private final ReferenceOwner owner;
   private final Map<Class<?>, Future<?>> readings = new ConcurrentHashMap<>(0);

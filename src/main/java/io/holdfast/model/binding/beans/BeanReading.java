@@ -36,6 +36,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.annotation.Annotation;
@@ -74,17 +75,14 @@ public final class BeanReading extends NopAnnotationIntrospector {
   private static final List<Class<?>> NOT_DATA = List.of(AutoCloseable.class, EventListener.class, Executor.class,
       Future.class, Iterator.class, Appendable.class, Readable.class);
   private static final Gaps NONE = new Gaps(null, Map.of(), Map.of(), List.of());
-  private static final ClassValue<Gaps> GAPS = new ClassValue<>() {
-    @Override
-    protected Gaps computeValue(Class<?> type) {
-      try {
-        return ClassFields.isOfJava(type) || type.isRecord() || type.isEnum() ? NONE
-            : gapsOf(UNAIDED.constructType(type));
-      } catch (IllegalArgumentException | IllegalStateException contradictory) { // Jackson reports it if it matters
-        return NONE;
-      }
+  private static final ClassValue<Gaps> GAPS = new PerClass<>(type -> {
+    try {
+      return ClassFields.isOfJava(type) || type.isRecord() || type.isEnum() ? NONE
+          : gapsOf(UNAIDED.constructType(type));
+    } catch (IllegalArgumentException | IllegalStateException contradictory) { // Jackson reports it if it matters
+      return NONE;
     }
-  };
+  });
 
   /**
    * @param constructor null if Jackson needs none, or if none fits

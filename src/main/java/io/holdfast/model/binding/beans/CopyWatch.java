@@ -14,6 +14,7 @@ import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.checks.CollectionRules;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.checks.ObjectContents;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -36,12 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class CopyWatch {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.model.binding.CopyWatch");
   /** By the class of the object, and then by the declared class. */
-  private static final ClassValue<Map<Class<?>, CopyWatch>> WATCHES = new ClassValue<>() {
-    @Override
-    protected Map<Class<?>, CopyWatch> computeValue(Class<?> type) {
-      return new ConcurrentHashMap<>();
-    }
-  };
+  private static final ClassValue<Map<Class<?>, CopyWatch>> WATCHES = new PerClass<>(type -> new ConcurrentHashMap<>());
 
   private final Class<?> type;
   private final AtomicBoolean isOver = new AtomicBoolean();

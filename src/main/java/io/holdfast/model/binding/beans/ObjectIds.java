@@ -13,6 +13,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.checks.ObjectContents;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -33,16 +34,13 @@ import java.util.function.Function;
 final class ObjectIds {
   private static final ThreadLocal<ObjectIds> CURRENT = new ThreadLocal<>();
   private static final ThreadLocal<Boolean> IS_READING = ThreadLocal.withInitial(() -> false);
-  private static final ClassValue<Boolean> OCCUR = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      try {
-        return occurIn(BeanConversion.MAPPER.constructType(type), new HashSet<>());
-      } catch (RuntimeException | LinkageError noValue) { // the conversion says why
-        return false;
-      }
+  private static final ClassValue<Boolean> OCCUR = new PerClass<>(type -> {
+    try {
+      return occurIn(BeanConversion.MAPPER.constructType(type), new HashSet<>());
+    } catch (RuntimeException | LinkageError noValue) { // the conversion says why
+      return false;
     }
-  };
+  });
 
   /** Few programs need this mapper. */
   private static final class ForCycles {

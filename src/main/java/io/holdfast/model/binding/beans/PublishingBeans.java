@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.RecordForm;
+import io.holdfast.system.PerClass;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -15,21 +16,18 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PublishingBeans {
   /** The getters of these classes show how they work, and never their data. */
   private static final Pattern OF_LIBRARY = Pattern.compile("(java|reactor|io\\.smallrye|io\\.reactivex)\\..*");
-  private static final ClassValue<Boolean> IS_ONE = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      if (!PendingWork.isPublisher(type) || ClassUtil.findRawSuperTypes(type, null, true).stream()
-          .filter(each -> each == type || !each.isInterface() && each != Record.class)
-          .anyMatch(each -> OF_LIBRARY.matcher(each.getName()).matches())) {
-        return false;
-      }
-      try {
-        return !ClassFields.writtenBy(BeanConversion.MAPPER, BeanConversion.MAPPER.constructType(type)).isEmpty();
-      } catch (IllegalArgumentException | IllegalStateException | LinkageError noBean) {
-        return false;
-      }
+  private static final ClassValue<Boolean> IS_ONE = new PerClass<>(type -> {
+    if (!PendingWork.isPublisher(type) || ClassUtil.findRawSuperTypes(type, null, true).stream()
+        .filter(each -> each == type || !each.isInterface() && each != Record.class)
+        .anyMatch(each -> OF_LIBRARY.matcher(each.getName()).matches())) {
+      return false;
     }
-  };
+    try {
+      return !ClassFields.writtenBy(BeanConversion.MAPPER, BeanConversion.MAPPER.constructType(type)).isEmpty();
+    } catch (IllegalArgumentException | IllegalStateException | LinkageError noBean) {
+      return false;
+    }
+  });
 
   private PublishingBeans() {
   }

@@ -2,6 +2,7 @@ package io.holdfast.model.binding.checks;
 
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.AbstractCollection;
@@ -26,29 +27,17 @@ import org.jetbrains.annotations.ApiStatus;
 /** What a collection or a map has besides its items, such as a comparator. No value holds that. */
 @ApiStatus.Internal
 public final class CollectionRules {
-  private static final ClassValue<Boolean> EVICTS = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return !RemoteTypes.isOfJdk(type) && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
-          .anyMatch(method -> method.getName().equals("removeEldestEntry")));
-    }
-  };
-  private static final ClassValue<Field[]> FIELDS = new ClassValue<>() {
-    @Override
-    protected Field[] computeValue(Class<?> type) {
-      return Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
+  private static final ClassValue<Boolean> EVICTS = new PerClass<>(type ->
+      !RemoteTypes.isOfJdk(type) && (CollectionRules.EVICTS.get(type.getSuperclass())
+          || Arrays.stream(type.getDeclaredMethods()).anyMatch(each -> each.getName().equals("removeEldestEntry"))));
+  private static final ClassValue<Field[]> FIELDS = new PerClass<>(type ->
+      Stream.<Class<?>>iterate(type, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
           .flatMap(each -> Stream.of(each.getDeclaredFields()))
           .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible())
-          .toArray(Field[]::new);
-    }
-  };
-  private static final ClassValue<Boolean> USUAL = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return RemoteTypes.isOfJdk(type) && (List.class.isAssignableFrom(type) || type == HashMap.class
-          || type == Map.of().getClass() || type == Map.of(1, 1).getClass());
-    }
-  };
+          .toArray(Field[]::new));
+  private static final ClassValue<Boolean> USUAL = new PerClass<>(type ->
+      RemoteTypes.isOfJdk(type) && (List.class.isAssignableFrom(type) || type == HashMap.class
+          || type == Map.of().getClass() || type == Map.of(1, 1).getClass()));
 
   private CollectionRules() {
   }

@@ -3,6 +3,7 @@ package io.holdfast.model.binding.checks;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.ScalarConversions;
+import io.holdfast.system.PerClass;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Array;
@@ -26,13 +27,9 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ObjectContents {
   /** How far a fingerprint follows references, which may form cycles. */
   private static final int DEPTH = 4;
-  private static final ClassValue<Boolean> HAS_EQUALS = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return Arrays.stream(type.getMethods()).anyMatch(method -> method.getName().equals("equals")
-          && method.getDeclaringClass() != Object.class);
-    }
-  };
+  private static final ClassValue<Boolean> HAS_EQUALS = new PerClass<>(type ->
+      Arrays.stream(type.getMethods()).anyMatch(method -> method.getName().equals("equals")
+          && method.getDeclaringClass() != Object.class));
 
   private ObjectContents() {
   }

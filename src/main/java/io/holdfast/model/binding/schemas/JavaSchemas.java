@@ -22,6 +22,7 @@ import io.holdfast.model.binding.checks.RoundTrip;
 import io.holdfast.schema.ImpliedDefaults;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.TypeParser;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -67,12 +68,8 @@ public class JavaSchemas {
   static final TypeFactory TYPES = TypeFactory.defaultInstance();
   private static final DictValue ANY = DictValue.of();
   private static final Map<Class<?>, DictValue> SCALARS = new HashMap<>();
-  private static final ClassValue<Type> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected Type computeValue(Class<?> type) {
-      return new JavaSchemas().schemaOf(TYPES.constructType(type));
-    }
-  };
+  private static final ClassValue<Type> OF_CLASS = new PerClass<>(type ->
+      new JavaSchemas().schemaOf(TYPES.constructType(type)));
 
   static {
     DictValue whole = DictValue.of("type", "integer");

@@ -11,6 +11,7 @@ import io.holdfast.schema.SchemaComparison;
 import io.holdfast.schema.SchemaComparison.Difference;
 import io.holdfast.schema.SchemaComparison.DifferenceKind;
 import io.holdfast.schema.Type;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
@@ -36,12 +37,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record ReadersClasses(String type, Class<?> declaration, Class<?> value, String entries) {
-  private static final ClassValue<Value> SCHEMAS = new ClassValue<>() {
-    @Override
-    protected Value computeValue(Class<?> state) {
-      return new CallSchemas().ofState(state);
-    }
-  };
+  private static final ClassValue<Value> SCHEMAS = new PerClass<>(state -> new CallSchemas().ofState(state));
 
   /** Returns the claims of those classes that make one, by their names. */
   static Map<String, Long> claimsOf(String type, Stream<Class<?>> classes) {
