@@ -39,25 +39,15 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
   }
 
   public <T> T apply(Supplier<T> conversion) {
-    return with(this, conversion);
+    return ThreadScope.with(CURRENT, this, conversion);
   }
 
   private boolean keepsHidden() {
     return keepsAll || WITH_HIDDEN_PARTS.get(container) != null;
   }
 
-  private static <T> T with(ContainerUse use, Supplier<T> conversion) {
-    ContainerUse outer = CURRENT.get();
-    CURRENT.set(use);
-    try {
-      return conversion.get();
-    } finally {
-      CURRENT.set(outer);
-    }
-  }
-
   private <T> T insideRecord(Supplier<T> conversion) {
-    return with(new ContainerUse(null, compares, false), conversion);
+    return ThreadScope.with(CURRENT, new ContainerUse(null, compares, false), conversion);
   }
 
   // ---------------------------------------------------------------- for data objects

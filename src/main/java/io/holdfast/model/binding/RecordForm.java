@@ -113,13 +113,7 @@ public enum RecordForm {
 
   /** Runs a conversion in this form. */
   public <T> T apply(Supplier<T> conversion) {
-    RecordForm outer = CURRENT.get();
-    CURRENT.set(this);
-    try {
-      return conversion.get();
-    } finally {
-      CURRENT.set(outer);
-    }
+    return ThreadScope.with(CURRENT, this, conversion);
   }
 
   /** The same, but returns null if the conversion fails. A user's serializer may throw anything at another form. */

@@ -28,7 +28,6 @@ import java.util.TreeSet;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -75,7 +74,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
   /** @param earlier as for {@link Conversion#toValueAfter} */
   public static Noted toValue(Conversion conversion, Value earlier, Object state) {
     Map<Value, Sorting> marks = new IdentityHashMap<>(2);
-    Value value = with(marks, () -> conversion.toValueAfter(earlier, state));
+    Value value = ThreadScope.with(MARKS, marks, () -> conversion.toValueAfter(earlier, state));
     if (marks.isEmpty()) {
       return new Noted(value, NONE, Map.of());
     }
@@ -100,7 +99,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
         compared.stream().map(parts::get).forEach(part -> marks.put(part,
             new Sorting(false, !known.isEmpty() && known.containsKey(part) ? known.get(part).comparator : null,
                 strictness)));
-        return with(marks, () -> conversion.apply(state));
+        return ThreadScope.with(MARKS, marks, () -> conversion.apply(state));
       } catch (RuntimeException unsorted) { // a later class may have keys without an order, and the state must open
         return conversion.apply(state);
       }
@@ -140,16 +139,6 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
       IntStream.range(0, list.items().size()).forEach(index -> enter.accept(index, list.items().get(index)));
     }
     return all;
-  }
-
-  private static <T> T with(Map<Value, Sorting> marks, Supplier<T> conversion) {
-    Map<Value, Sorting> outer = MARKS.get();
-    MARKS.set(marks);
-    try {
-      return conversion.get();
-    } finally {
-      MARKS.set(outer);
-    }
   }
 
   /** @return the next place */

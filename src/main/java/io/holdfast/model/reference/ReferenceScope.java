@@ -2,6 +2,7 @@ package io.holdfast.model.reference;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.ThreadScope;
 import io.holdfast.value.RefValue;
 import java.lang.reflect.Method;
 import java.util.function.Supplier;
@@ -23,13 +24,7 @@ public class ReferenceScope {
 
   /** Runs a conversion in this scope. */
   public final <T> T apply(Supplier<T> conversion) {
-    ReferenceScope outer = CURRENT.get();
-    CURRENT.set(this);
-    try {
-      return conversion.get();
-    } finally {
-      CURRENT.set(outer);
-    }
+    return ThreadScope.with(CURRENT, this, conversion);
   }
 
   /** Returns a conversion that always reads in this scope. */

@@ -18,6 +18,7 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.RecordForm;
+import io.holdfast.model.binding.ThreadScope;
 import io.holdfast.model.binding.beans.BeanConversion;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
@@ -289,13 +290,7 @@ public final class AnnotatedRecord implements Conversion {
   }
 
   private static Object asRetry(Supplier<Object> reading) {
-    boolean outer = RETRYING.get();
-    RETRYING.set(true);
-    try {
-      return reading.get();
-    } finally {
-      RETRYING.set(outer);
-    }
+    return ThreadScope.with(RETRYING, true, reading);
   }
 
   private boolean isWrittenAs(Object record, DictValue given) {
