@@ -2,6 +2,7 @@ package io.holdfast.testing;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.StateForm;
+import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
@@ -155,12 +156,7 @@ record FieldPicture(Map<String, List<String>> stored, Map<String, List<String>> 
     }
 
     private void field(String path, Field field, Object owner) {
-      Object value;
-      try {
-        value = field.get(owner);
-      } catch (IllegalAccessException e) {
-        throw new IllegalStateException(e);
-      }
+      Object value = ClassFields.read(field, owner);
       if (IS_GIVEN.get(field.getType())) {
         return;
       } else if (!Modifier.isTransient(field.getModifiers()) && !leftOut.includes(field, owner.getClass(), path)) {

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.util.IgnorePropertiesUtil;
 import io.holdfast.model.binding.beans.BeanConversion;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.model.binding.records.RecordMapper;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -49,7 +50,7 @@ public final class ClassFields {
   private static final ClassValue<List<OneField>> FIELDS = new PerClass<>(type -> {
     List<Field> fields = new ArrayList<>();
     List<Method> methods = new ArrayList<>();
-    for (Class<?> each = type; !isOfJava(each) && !each.isSynthetic(); each = each.getSuperclass()) {
+    for (Class<?> each = type; !RemoteTypes.isOfJdk(each) && !each.isSynthetic(); each = each.getSuperclass()) {
       Arrays.stream(each.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers())
           && !field.isSynthetic() && field.trySetAccessible()).forEach(fields::add);
       Arrays.stream(each.getDeclaredMethods()).filter(method -> !Modifier.isStatic(method.getModifiers())
@@ -90,10 +91,6 @@ public final class ClassFields {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(field + " cannot be read", e);
     }
-  }
-
-  public static boolean isOfJava(Class<?> type) {
-    return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
   }
 
   private static Set<String> written(Class<?> type, List<Field> fields) {

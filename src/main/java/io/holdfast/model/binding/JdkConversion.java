@@ -1,5 +1,6 @@
 package io.holdfast.model.binding;
 
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.Value;
 import io.netty.util.NetUtil;
 import java.io.File;
@@ -67,7 +68,7 @@ public record JdkConversion<T, S>(Class<T> type, Class<S> scalar, String expects
 
   /** The same for a class that is only written, which may be the class of an object at run time. */
   static JdkConversion<?, ?> toWrite(Class<?> type) {
-    return !ClassFields.isOfJava(type) ? null
+    return !RemoteTypes.isOfJdk(type) ? null
         : of(ABSTRACT.stream().filter(base -> base.isAssignableFrom(type)).findFirst().orElse(type));
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
@@ -78,7 +79,7 @@ final class StaticConstants {
     Class<?> holder = classes.find(name.substring(0, dot), Object.class);
     return holder == null ? null : FIELDS.get(holder).stream()
         .filter(field -> field.getName().equals(name.substring(dot + 1)) && mayRead(field, bound.getRawClass()))
-        .map(StaticConstants::valueOf)
+        .map(field -> ClassFields.read(field, null))
         .filter(value -> bound.getRawClass().isInstance(value) || value instanceof Object[]).findAny().orElse(null);
   }
 
@@ -140,19 +141,11 @@ final class StaticConstants {
 
   private void read(Class<?> type, Map<Object, String> names) {
     for (Field field : FIELDS.get(type)) {
-      Object constant = valueOf(field);
+      Object constant = ClassFields.read(field, null);
       if (constant != null && JdkScalars.of(constant.getClass()) == null
           && (names == own || EMPTY.stream().noneMatch(empty -> empty == constant))) {
         names.putIfAbsent(constant, type.getName() + "." + field.getName());
       }
-    }
-  }
-
-  private static Object valueOf(Field constant) {
-    try {
-      return constant.get(null);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.object.reference;
 
 import static io.holdfast.model.reference.RemoteTypes.vendorOf;
 
+import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.reference.PropertyChanges;
 import io.holdfast.model.reference.RemoteTypes;
@@ -104,7 +105,7 @@ final class ListenerSweep {
       // A library's class may count the items of its collections.
       if (found.holder == null || isOwn.computeIfAbsent(type,
           first -> ownPackages.contains(vendorOf(type.getName())) && !Dependencies.include(type))) {
-        FIELDS.get(type).forEach(field -> meet(valueOf(field, object), object, field));
+        FIELDS.get(type).forEach(field -> meet(ClassFields.read(field, object), object, field));
       }
     } else if (object instanceof Map<?, ?> map) {
       clean(map.keySet(), found, () -> allows(found, usage -> usage.allowsMissingEntry("keySet")));
@@ -157,20 +158,12 @@ final class ListenerSweep {
   /** The class may keep the names of its listeners at the same positions of another list. */
   private static boolean hasParallelList(Found found) {
     return found.object instanceof List<?> list && found.holder != null && FIELDS.get(found.holder.getClass()).stream()
-        .map(field -> valueOf(field, found.holder)).anyMatch(each -> each instanceof List<?> other
+        .map(field -> ClassFields.read(field, found.holder)).anyMatch(each -> each instanceof List<?> other
             && RemoteTypes.isOfJdk(other.getClass()) && other.size() == list.size()
             && RemoteListener.behind(other.get(0)) == null);
   }
 
   private void meetAll(Collection<?> items, Found found) {
     items.stream().limit(MOST_VISITS).forEach(each -> meet(each, found.holder, found.field));
-  }
-
-  private static Object valueOf(Field field, Object holder) {
-    try {
-      return field.get(holder);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

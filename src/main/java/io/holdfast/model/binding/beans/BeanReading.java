@@ -36,6 +36,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -77,7 +78,7 @@ public final class BeanReading extends NopAnnotationIntrospector {
   private static final Gaps NONE = new Gaps(null, Map.of(), Map.of(), List.of());
   private static final ClassValue<Gaps> GAPS = new PerClass<>(type -> {
     try {
-      return ClassFields.isOfJava(type) || type.isRecord() || type.isEnum() ? NONE
+      return RemoteTypes.isOfJdk(type) || type.isRecord() || type.isEnum() ? NONE
           : gapsOf(UNAIDED.constructType(type));
     } catch (IllegalArgumentException | IllegalStateException contradictory) { // Jackson reports it if it matters
       return NONE;

@@ -14,6 +14,7 @@ import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.checks.CollectionRules;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.checks.ObjectContents;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -154,7 +155,7 @@ public final class CopyWatch {
     Class<?> held = part.getClass();
     if (held.isArray()) {
       return Array.getLength(part) > 0;
-    } else if (!ClassFields.isOfJava(held)) {
+    } else if (!RemoteTypes.isOfJdk(held)) {
       return !held.isSynthetic() && !CopyCheck.isTool(field, part, part);
     } else if (part instanceof Collection<?> items) {
       return !items.isEmpty();

@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.util.IgnorePropertiesUtil;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.RecordShape;
-import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ContainerUse;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
@@ -28,6 +27,7 @@ import io.holdfast.model.binding.ReusingConversion;
 import io.holdfast.model.binding.SealedConversion;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -87,7 +87,7 @@ public final class HiddenProperties {
     try {
       JavaType refined = config.getAnnotationIntrospector().refineSerializationType(config, member, type);
       JavaType shown = BeanProperties.innermost(refined);
-      return refined == type || ClassFields.isOfJava(shown.getRawClass()) ? null : shown;
+      return refined == type || RemoteTypes.isOfJdk(shown.getRawClass()) ? null : shown;
     } catch (JsonMappingException unrelated) { // Jackson reports it when it writes the bean
       return null;
     }

@@ -10,9 +10,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.checks.ObjectContents;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class ObjectIds {
   }
 
   private static boolean mayBeBean(JavaType type) {
-    return !ClassFields.isOfJava(type.getRawClass()) && !ObjectContents.isScalar(type.getRawClass())
+    return !RemoteTypes.isOfJdk(type.getRawClass()) && !ObjectContents.isScalar(type.getRawClass())
         && !type.isRecordType() && !type.isTypeOrSubTypeOf(Value.class);
   }
 

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class PropertyReader extends JsonDeserializer<Object> implements Contextua
   /** A getter may also give a copy, another property, or a view. The JDK's views are nested classes. */
   private static boolean isStorage(Object collection, Object bean) {
     Class<?> type = collection.getClass();
-    return bean != null && ClassFields.isOfJava(type) && type.getEnclosingClass() == null
+    return bean != null && RemoteTypes.isOfJdk(type) && type.getEnclosingClass() == null
         && ClassFields.of(bean.getClass()).stream()
             .anyMatch(field -> !field.isWritten() && !field.isMarked() && field.of(bean) == collection);
   }

@@ -6,6 +6,7 @@ import io.holdfast.model.binding.LazyEntities;
 import io.holdfast.model.binding.PairConversion;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.reference.ReferenceHandler;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.Value;
 import io.vertx.core.buffer.Buffer;
 import java.lang.reflect.Method;
@@ -161,7 +162,7 @@ public final class CopyCheck {
       compareAcrossClasses(was, is, where);
     } else if (ObjectContents.isHolder(was)) {
       compare(ObjectContents.of(was), ObjectContents.of(is), where);
-    } else if (ClassFields.isOfJava(type) || was instanceof Enum) {
+    } else if (RemoteTypes.isOfJdk(type) || was instanceof Enum) {
       if (!was.equals(is) && ObjectContents.hasEquals(type)) { // a lock or a formatter has none, and is no data
         differs(was, where);
       } else if (type != Object.class && !was.equals(is)) {
@@ -310,7 +311,7 @@ public final class CopyCheck {
       return false;
     }
     Class<?> type = was.getClass();
-    return !ClassFields.isOfJava(type) && !type.isArray() && !ObjectContents.hasEquals(type)
+    return !RemoteTypes.isOfJdk(type) && !type.isArray() && !ObjectContents.hasEquals(type)
         && !vendor(type).equals(vendor(field.field().getDeclaringClass()));
   }
 

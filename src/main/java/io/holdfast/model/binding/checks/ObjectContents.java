@@ -3,6 +3,7 @@ package io.holdfast.model.binding.checks;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.ScalarConversions;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +50,7 @@ public final class ObjectContents {
         || object instanceof URL // its equals() and hashCode() look up the host
         || object instanceof AtomicReference || object instanceof AtomicBoolean || object instanceof AtomicIntegerArray
         || object instanceof AtomicLongArray || (object instanceof Number || object instanceof CharSequence)
-            && ClassFields.isOfJava(object.getClass()) && !hasEquals(object.getClass());
+            && RemoteTypes.isOfJdk(object.getClass()) && !hasEquals(object.getClass());
   }
 
   public static Object of(Object holder) {
@@ -98,7 +99,7 @@ public final class ObjectContents {
       int length = Array.getLength(object);
       return ofItems(length, () -> IntStream.range(0, length).mapToObj(i -> Array.get(object, i)).iterator(), depth,
           most);
-    } else if (ClassFields.isOfJava(object.getClass()) || object instanceof Enum) {
+    } else if (RemoteTypes.isOfJdk(object.getClass()) || object instanceof Enum) {
       return object.hashCode();
     }
     return most < Integer.MAX_VALUE && !(object instanceof Record) ? System.identityHashCode(object)

@@ -3,13 +3,13 @@ package io.holdfast.model.binding.checks;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SealedConversion;
 import io.holdfast.model.binding.checks.CopyCheck.Kind;
 import io.holdfast.model.binding.checks.CopyCheck.Loss;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.Value;
 import java.util.Arrays;
 import java.util.Collection;
@@ -33,7 +33,7 @@ public final class RoundTrip {
 
   /** Returns true if each change inside an object of this type changes its value: no class or annotation hides one. */
   public static boolean showsChanges(JavaType type) {
-    return isPlain(type, ClassFields::isOfJava, new HashSet<>());
+    return isPlain(type, RemoteTypes::isOfJdk, new HashSet<>());
   }
 
   /** Returns true if, besides that, no collection in it can be read in another order. */
