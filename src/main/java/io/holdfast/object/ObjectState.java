@@ -47,11 +47,6 @@ final class ObjectState {
     this.turn = turn;
   }
 
-  /** The number of the object's last fact. */
-  long factNumber() {
-    return turn.factNumber();
-  }
-
   /**
    * Facts that, applied in order to a new object with the same options, give the present state. Some may be {@link
    * FactsOnDisk}.

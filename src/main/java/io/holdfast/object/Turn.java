@@ -167,16 +167,12 @@ public final class Turn {
     hasParked = true;
   }
 
-  /** Whether callers can wait; otherwise their wait is over at once. */
-  boolean canWait() {
-    return batch == null;
-  }
-
   /** Whether the latest operation has let its caller wait. */
   boolean hasParked() {
     return hasParked;
   }
 
+  /** Callers cannot wait then: their wait is over at once. */
   public boolean isInBatch() {
     return batch != null;
   }

@@ -94,7 +94,7 @@ public final class WaitLine {
     if (isEmpty() && ready.getAsBoolean()) {
       return Future.succeededFuture(action.get());
     }
-    if (wait.isNone() || !object.turn().canWait()) {
+    if (wait.isNone() || object.turn().isInBatch()) {
       return Future.succeededFuture(otherwise.get());
     }
     return park(wait, ready, otherwise, action, gone);
