@@ -1,20 +1,13 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.error.HoldfastException.Timeout;
-import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallData;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
-import io.holdfast.wire.FrameOutput;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,16 +19,8 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -44,9 +29,8 @@ import org.jetbrains.annotations.ApiStatus;
  * A connection to the bridge of a host in another JVM. Its session survives broken connections.
  *
  * <p>When the TCP connection breaks, the path connects again: to the next host if it has several addresses. It resumes
- * the session and repeats the unanswered calls; their numbers let the host run each at most once. Calls that were not
- * sent wait for a connection, for the patience of the address at most. The path breaks the connection itself when its
- * {@link Lookout} has found a better host.
+ * the session, and its {@link PendingCalls} go on. The path breaks the connection itself when its {@link Lookout} has
+ * found a better host.
  *
  * <p>The session is lost when it cannot be resumed, or when no host could be reached for too long: for the patience,
  * or for the lease of the session if the client has acquired or leased something. Then everything it held is
@@ -54,51 +38,19 @@ import org.jetbrains.annotations.ApiStatus;
  * Unavailable}, the handler of {@link #onSessionLost} runs, and a new session begins as soon as a host can be
  * reached.
  *
- * <p>Calls beyond what the host takes at a time wait here for their turn.
- *
  * <p>Thread-safe. The path has a context of its own, on which it answers calls.
  */
 @ApiStatus.Internal
 public final class BridgePath implements CallPath {
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final int MOST_CALLS = 100_000;
-  private static final int RESERVED_CALLS = 10_000; // beyond those, for the objects that do not have most of them
-  private static final long MOST_UNSENT_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
-  private static final int ARRIVALS_AT_ONCE = 4_096;
-  private static final long GRACE_MS = 2_000;
   private static final long GOODBYE_MS = 2_000;
-  private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
-
-  /** A call that the bridge has not answered yet. */
-  private static final class PendingCall extends CallLanes.LaneCall {
-    private final Call call;
-    private final long number; // its reply address, unique even for calls without a callId
-    private final long madeMs;
-    private boolean waited; // before it was sent
-    private boolean sent; // so that it may have reached the host
-    private long sentMs; // the last time
-    private long repeatedMs; // the first time; 0 if it never was
-    private boolean cancelled;
-
-    private PendingCall(Call call, long number, long madeMs) {
-      super(call.target(), true, call instanceof ClientCall made ? made.request() : null);
-      this.call = call;
-      this.number = number;
-      this.madeMs = madeMs;
-    }
-
-    private CallData data() {
-      return (waited || sent) && call instanceof ClientCall ofProgram ? ofProgram.presentData() : call.data();
-    }
-  }
 
   private final ContextInternal context;
   private final CloseFuture owner;
   private final Closeable closeHook = done -> close().onComplete(done);
   private final BridgeDialer dialer;
   private final Promise<BridgePath> connected;
-  private final ConcurrentLinkedQueue<Call> arriving = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean arrivalWaits = new AtomicBoolean();
+  private final PendingCalls calls;
   private volatile BridgeAddress address; // written on the context; the host in use comes first
   private volatile String session;
   private volatile boolean inDoubt; // whether the session still lives
@@ -110,18 +62,13 @@ public final class BridgePath implements CallPath {
   private volatile LongSupplier received = () -> 0;
 
   // on the context
-  private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
-  private final CallLanes<PendingCall> lanes = new CallLanes<>(); // the same calls
   private final Receipts receipts = new Receipts();
   private BridgeLink link; // null while there is no connection
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
   private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
   private BridgeLink.Credentials credentials; // null when the session is lost
-  private long nextNumber = BridgeLink.FIRST_CALL;
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
-  private boolean holds; // whether the session may hold a lock or something else
-  private boolean heldBefore; // whether the session before it did: calls that were meant for it may rely on a lost lock
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
   private long lastTickMs;
   private long lastHeardMs;
@@ -130,7 +77,6 @@ public final class BridgePath implements CallPath {
   private Throwable lastingFailure; // of the first connection: waiting for the host would not end it
   private int tried; // hosts, one after the other
   private boolean connecting;
-  private boolean isMakingAgain;
   private long floor; // what the program had received when the session was lost or closed
   private long goodbye; // the number of its answer
   private boolean dismissed; // it came
@@ -145,6 +91,7 @@ public final class BridgePath implements CallPath {
     this.address = address;
     this.connected = connected;
     dialer = new BridgeDialer(context, address);
+    calls = new PendingCalls(context, this);
   }
 
   /**
@@ -263,15 +210,19 @@ public final class BridgePath implements CallPath {
     lookout = opened.node().filter(node -> !address.others().isEmpty() && credentials.leaseMs() > 0)
         .map(node -> new Lookout(context, dialer, BridgePath::randomNonce, address, node, this::moveTo)).orElse(null);
     inDoubt = false;
-    holds &= opened.isResumed();
     pings.clear();
     trouble = null;
     tried = 0;
-    lanes.setPlaces(Math.min(MOST_CALLS, opened.mostCalls() - 1), Math.min(MOST_CALLS, opened.spareCalls()));
     retries.succeeded();
     lastHeardMs = nowMs();
     lastPingMs = lastHeardMs;
     lastTickMs = lastHeardMs;
+    if (opened.isResumed()) {
+      receipts.repeat(opened);
+    } else {
+      receipts.forget();
+    }
+    calls.connected(opened);
   }
 
   @Override
@@ -333,243 +284,56 @@ public final class BridgePath implements CallPath {
   public void call(Call call) {
     if (closed) { // also when Vert.x is, whose event loops take nothing then
       call.fail(new Unavailable("this client is closed"));
-      return;
-    }
-    if (context.inThread() && (arriving.isEmpty() || isMakingAgain)) { // else it would overtake earlier calls
-      accept(call);
-      return;
-    }
-    arriving.add(call);
-    if (arrivalWaits.compareAndSet(false, true)) {
-      context.nettyEventLoop().execute(this::arrive);
-    }
-  }
-
-  private void arrive() {
-    arrivalWaits.set(false);
-    for (int left = ARRIVALS_AT_ONCE; left > 0 && !arriving.isEmpty(); left--) {
-      accept(arriving.remove());
-    }
-    if (!arriving.isEmpty() && arrivalWaits.compareAndSet(false, true)) { // pings and answers need the loop, too
-      context.nettyEventLoop().execute(this::arrive);
-    }
-  }
-
-  private void accept(Call call) {
-    if (credentials != null && !isOfThisSession(call) && mayMove(call)) {
-      makeAgain((ClientCall) call);
-      return;
-    }
-    PendingCall waiting = new PendingCall(call, nextNumber++, nowMs());
-    HoldfastException refusal = refusal(waiting);
-    if (refusal != null) {
-      call.fail(refusal);
-      return;
-    }
-    pending.put(waiting.number, waiting);
-    if (lanes.add(waiting, canWrite())) {
-      send(waiting);
     } else {
-      waiting.waited = true;
-      sendUnsent();
-    }
-    call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
-  }
-
-  /** Such a call is older than those that are arriving. */
-  private void makeAgain(ClientCall call) {
-    boolean before = isMakingAgain;
-    isMakingAgain = true;
-    try {
-      call.makeAgain();
-    } finally {
-      isMakingAgain = before;
+      calls.add(call);
     }
   }
 
-  private boolean canWrite() {
-    return link != null && link.unsentBytes() <= MOST_UNSENT_BYTES;
+  BridgeAddress address() {
+    return address;
   }
 
-  private void sendUnsent() {
-    List<PendingCall> overdue = new ArrayList<>();
-    while (canWrite()) {
-      PendingCall next = lanes.next();
-      if (next == null) {
-        break;
-      } else if (!next.sent && next.isOverdue(nowMs())) {
-        forget(next);
-        overdue.add(next);
-      } else {
-        send(next);
-      }
-    }
-    for (PendingCall late : overdue) { // only now, because a handler that makes a call enters this method again
-      late.call.fail(unsentInTime(late));
-    }
+  /** Null while there is no connection. */
+  BridgeLink link() {
+    return link;
   }
 
-  private Timeout unsentInTime(PendingCall waiting) {
-    return new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + address);
+  /** Why there is no connection. */
+  String trouble() {
+    return trouble.getMessage();
+  }
+
+  boolean hasSession() {
+    return credentials != null;
+  }
+
+  /** Stays true when the path is closed. */
+  boolean isClosing() {
+    return closing != null;
   }
 
   /** The socket has taken something. */
   void drained() {
-    sendUnsent();
+    calls.sendUnsent();
   }
 
-  /** Why the call is refused; null if it is accepted. */
-  private HoldfastException refusal(PendingCall waiting) {
-    Call call = waiting.call;
-    if (closed || closing != null) {
-      return new Unavailable("this client is closed");
-    }
-    if (credentials == null && !mayMove(call)) {
-      return notConnected(call);
-    }
-    if (!isOfThisSession(call)) {
-      return new Unavailable(call + " did not run: its session was lost before it was sent");
-    }
-    if (pending.size() >= MOST_CALLS
-        && (lanes.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
-      return new Unavailable(call + " did not run: " + MOST_CALLS + " calls of this client wait already");
-    }
-    return null;
-  }
-
-  private Unavailable notConnected(Call call) {
-    return new Unavailable(call + " did not run: there is no connection to " + address + " (" + trouble.getMessage()
-        + "); this client is trying again");
-  }
-
-  /** Whether a call that was not sent can go on in the next session: it does not rely on what the last one held. */
-  private boolean mayMove(Call call) {
-    return call instanceof ClientCall ofProgram && (!heldBefore || ofProgram.knowsOfLoss());
-  }
-
-  private boolean isOfThisSession(Call call) {
-    return call.caller().session() == null || call.caller().session().equals(session);
-  }
-
-  /** Fails the call if it cannot be written. */
-  private void send(PendingCall waiting) {
-    if (waiting.call.data().idempotencyKey() != null && !link.takesIdempotencyKeys()) {
-      String why = address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
-      refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
-          : new Unavailable(waiting.call + " did not run: " + why));
-      return;
-    }
-    long now = nowMs();
-    try {
-      CallFrames.call(link.out(), waiting.data(), waiting.number, now);
-    } catch (FrameOutput.FrameTooLong e) {
-      refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
-          + ", the limit of a frame"));
-      return;
-    } catch (MalformedValue | IllegalArgumentException e) {
-      link.out().abandon();
-      refuse(waiting, new BadArguments(waiting.call + ": " + e.getMessage()));
-      return;
-    }
-    if (waiting.sent) {
-      repeats(waiting, now);
-    }
-    waiting.sent = true;
-    waiting.sentMs = now;
-    if (waiting.cancelled) {
-      CallFrames.cancel(link.out(), waiting.number);
-    }
-    link.flushSoon();
-  }
-
-  private void repeats(PendingCall waiting, long now) {
-    waiting.repeatedMs = waiting.repeatedMs == 0 ? now : waiting.repeatedMs;
-    if (link.isInCluster()) {
-      waiting.call.doubt();
-    }
-    if (waiting.call instanceof ClientCall call) {
-      call.repeated();
-    }
-  }
-
-  private void refuse(PendingCall waiting, HoldfastException failure) {
-    forget(waiting);
-    waiting.call.fail(failure);
-  }
-
-  private void forget(PendingCall waiting) {
-    pending.remove(waiting.number);
-    lanes.remove(waiting);
-  }
-
-  private void cancel(PendingCall waiting) {
-    if (!pending.containsKey(waiting.number) || waiting.cancelled) {
-      return;
-    }
-    waiting.cancelled = true;
-    if (!waiting.sent) {
-      refuse(waiting, new Cancelled(waiting.call + " was cancelled before it was sent"));
-    } else if (link != null) {
-      CallFrames.cancel(link.out(), waiting.number);
-      link.flushSoon();
-    }
-  }
-
-  /**
-   * A call was answered: a result, or a failure if that is not null.
-   *
-   * @param confirm whether the host keeps what the call removed until it hears that the program has it
-   */
+  /** The answer of a call, as {@link PendingCalls#answered} takes it, or of the goodbye. */
   void answered(long number, Value result, HoldfastException failure, boolean confirm) {
     if (closing != null && number == goodbye) {
       dismissed = true; // the close of the connection follows
-      return;
-    }
-    PendingCall answered = pending.get(number);
-    if (answered == null || failure instanceof Unavailable && isSentAgain(answered)) {
-      return;
-    }
-    pending.remove(number);
-    lanes.remove(answered);
-    proved(answered.sentMs);
-    Call call = answered.call;
-    if (failure != null) {
-      call.fail(failure);
-    } else if (confirm && closing != null) {
-      call.fail(new Unavailable(call + " had no effect: this client was closed, so its result goes back"));
     } else {
-      holds = holds || result.truth() && call.mayTakeHold();
-      if (confirm && call instanceof ClientCall ofProgram) {
-        ofProgram.confirmWith(give -> received(call.caller().callId(), give));
-      } else if (confirm) {
-        received(call.caller().callId(), () -> { });
-      }
-      call.succeed(result);
+      calls.answered(number, result, failure, confirm);
     }
-    sendUnsent();
-  }
-
-  /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
-  private boolean isSentAgain(PendingCall refused) {
-    if (refused.repeatedMs == 0 || !link.isInCluster() || nowMs() - refused.repeatedMs >= address.patienceMs()) {
-      return false;
-    }
-    context.setTimer(REPEAT_MS, later -> {
-      if (pending.containsKey(refused.number) && link != null) {
-        send(refused);
-      }
-    });
-    return true;
   }
 
   /** The host has heard what was sent before that time. */
-  private void proved(long sentMs) {
+  void proved(long sentMs) {
     life.answered(sentMs);
     receipts.proved(sentMs);
   }
 
   /** Tells the host that the program has a result. @param give gives it to the program, as soon as that is sent */
-  private void received(long callId, Runnable give) {
+  void received(long callId, Runnable give) {
     if (!context.inThread()) {
       context.nettyEventLoop().execute(() -> received(callId, give));
       return;
@@ -602,7 +366,7 @@ public final class BridgePath implements CallPath {
    * nothing there is more time: a host that was restarted may still resume it.
    */
   private boolean isLost(long ms) {
-    return mayHaveEnded(session) || (holds ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
+    return mayHaveEnded(session) || (calls.holds() ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
         && life.silentFor(ms) >= Math.max(SessionLife.surely(credentials.leaseMs()), address.patienceMs()));
   }
 
@@ -647,9 +411,7 @@ public final class BridgePath implements CallPath {
       leave();
       return;
     }
-    failWhere(waiting -> waiting.sent && !waiting.call.caller().repeatable(), waiting -> new Unknown(
-        waiting.call + " was sent before the connection to " + address
-            + " broke; it may have run, and cannot be repeated because it has no number"));
+    calls.broken();
     if (credentials != null && credentials.leaseMs() == 0) { // the host may not have noticed: it would resume it
       lose();
     }
@@ -705,25 +467,7 @@ public final class BridgePath implements CallPath {
       trouble = new Unavailable("the host has ended the session");
       lose();
     }
-    List<ClientCall> moving = credentials == null ? takeAll() : List.of();
     adopt(opened);
-    if (opened.isResumed()) {
-      receipts.repeat(opened);
-    } else {
-      receipts.forget();
-    }
-    pending.values().forEach(lanes::remove);
-    pending.values().forEach(again -> lanes.add(again, false)); // the oldest first, and no more than this host takes
-    sendUnsent();
-    moving.forEach(this::makeAgain);
-  }
-
-  /** The calls that have waited without a session. */
-  private List<ClientCall> takeAll() {
-    List<ClientCall> calls = pending.values().stream().map(waiting -> (ClientCall) waiting.call).toList();
-    pending.values().forEach(lanes::remove);
-    pending.clear();
-    return calls;
   }
 
   /** Tells the holders of locks at once that others may have them. */
@@ -734,25 +478,12 @@ public final class BridgePath implements CallPath {
     }
   }
 
-  /** The host does not repeat answers of a session that has ended, so the fate of sent calls stays unknown. */
   private void lose() {
     doubt();
-    heldBefore = holds;
     credentials = null;
     floor = received.getAsLong();
-    failWhere(waiting -> waiting.sent || !mayMove(waiting.call), waiting -> waiting.sent
-        ? new Unknown(waiting.call + " was sent before its session was lost (" + trouble.getMessage()
-        + "); it may have run")
-        : new Unavailable(waiting.call + " did not run: its session was lost before it was sent"));
+    calls.sessionLost();
     context.runOnContext(told -> sessionLost.run()); // a turn of its own: what it throws stops nothing here
-  }
-
-  private void failWhere(Predicate<PendingCall> which, Function<PendingCall, HoldfastException> why) {
-    for (PendingCall waiting : new ArrayList<>(pending.values())) {
-      if (pending.containsKey(waiting.number) && which.test(waiting)) { // a handler may have ended it meanwhile
-        refuse(waiting, why.apply(waiting));
-      }
-    }
   }
 
   private void tick() {
@@ -784,21 +515,7 @@ public final class BridgePath implements CallPath {
       CallFrames.ping(link.out());
       link.flushSoon();
     }
-    failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
-        && now >= waiting.call.deadlineMs() + (link == null || !waiting.sent ? 0 : GRACE_MS)
-        && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
-            ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
-            : unsentInTime(waiting));
-    if (!lanes.waiting().isEmpty()) {
-      boolean isStuck = !canWrite() || lanes.isFull(); // otherwise they only wait for the windows of their objects
-      failWhere(waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
-          waiting -> link == null
-              ? notConnected(waiting.call) : new Unavailable(waiting.call + " did not run: it has waited for "
-              + address.patienceMs() + " ms, because " + address + " has " + lanes.inFlight()
-              + " unanswered calls, its limit"));
-      lanes.renewWindows(now);
-      sendUnsent();
-    }
+    calls.tick(now);
   }
 
   // ---------------------------------------------------------------- the end
@@ -857,7 +574,7 @@ public final class BridgePath implements CallPath {
 
   /** Says goodbye; the host then closes the connection. @return the number of the answer */
   private long endSession(BridgeLink ending) {
-    long number = nextNumber++;
+    long number = calls.nextNumber();
     CallFrames.auth(ending.out(), number, DictValue.of("op", "close", "floor", floor));
     ending.flushSoon();
     context.setTimer(GOODBYE_MS, late -> ending.abandon(new Unavailable("this client is closed")));
@@ -871,9 +588,7 @@ public final class BridgePath implements CallPath {
     closed = true;
     doubt();
     context.owner().cancelTimer(ticker);
-    failWhere(waiting -> true, waiting -> waiting.sent
-        ? new Unknown(waiting.call + " was sent before this client was closed; it may have run")
-        : new Unavailable("this client is closed"));
+    calls.closed();
     connected.tryFail(new Unavailable("this client was closed before it was connected"));
     closing.complete();
   }

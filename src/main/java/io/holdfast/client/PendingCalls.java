@@ -1,0 +1,378 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.Value;
+import io.holdfast.wire.FrameOutput;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The calls of a {@link BridgePath} that have no answer yet, in the order in which they were made. A call waits here
+ * for a connection and for a place at the host, for the patience of the address at most. One that was sent is repeated
+ * on the next connection of its session; its number lets the host run it at most once.
+ *
+ * <p>A call that ends here fails with {@code Unknown} if it was ever sent. Any other error says that it did not run.
+ *
+ * <p>Any thread may {@link #add} a call. All else happens on the context of the path, without a lock.
+ */
+final class PendingCalls {
+  private static final int MOST_CALLS = 100_000;
+  private static final int RESERVED_CALLS = 10_000; // beyond those, for the objects that do not have most of them
+  private static final long MOST_UNSENT_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+  private static final int ARRIVALS_AT_ONCE = 4_096;
+  private static final long GRACE_MS = 2_000;
+  private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
+
+  private static final class PendingCall extends CallLanes.LaneCall {
+    private final Call call;
+    private final long number; // its reply address, unique even for calls without a callId
+    private final long madeMs;
+    private boolean sent; // so that it may have reached the host
+    private long sentMs; // the last time
+    private long repeatedMs; // the first time; 0 if it never was
+    private boolean cancelled;
+
+    private PendingCall(Call call, long number, long madeMs) {
+      super(call.target(), true, call instanceof ClientCall made ? made.request() : null);
+      this.call = call;
+      this.number = number;
+      this.madeMs = madeMs;
+    }
+  }
+
+  private final ContextInternal context;
+  private final BridgePath path;
+  private final ConcurrentLinkedQueue<Call> arriving = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean arrivalWaits = new AtomicBoolean();
+  private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
+  private final CallLanes<PendingCall> lanes = new CallLanes<>(); // the same calls
+  private long nextNumber = BridgeLink.FIRST_CALL;
+  private boolean isMakingAgain;
+  private boolean holds; // whether the session may hold a lock or something else
+  private boolean heldBefore; // whether the session before it did: calls that were meant for it may rely on a lost lock
+
+  PendingCalls(ContextInternal context, BridgePath path) {
+    this.context = context;
+    this.path = path;
+  }
+
+  /** A reply address that no call has. */
+  long nextNumber() {
+    return nextNumber++;
+  }
+
+  /** Whether an answer may have given the session a lock or something else. */
+  boolean holds() {
+    return holds;
+  }
+
+  void add(Call call) {
+    if (context.inThread() && (arriving.isEmpty() || isMakingAgain)) { // else it would overtake earlier calls
+      accept(call);
+      return;
+    }
+    arriving.add(call);
+    if (arrivalWaits.compareAndSet(false, true)) {
+      context.nettyEventLoop().execute(this::arrive);
+    }
+  }
+
+  private void arrive() {
+    arrivalWaits.set(false);
+    for (int left = ARRIVALS_AT_ONCE; left > 0 && !arriving.isEmpty(); left--) {
+      accept(arriving.remove());
+    }
+    if (!arriving.isEmpty() && arrivalWaits.compareAndSet(false, true)) { // pings and answers need the loop, too
+      context.nettyEventLoop().execute(this::arrive);
+    }
+  }
+
+  private void accept(Call call) {
+    if (path.hasSession() && !isOfThisSession(call) && mayMove(call)) {
+      makeAgain((ClientCall) call);
+      return;
+    }
+    PendingCall waiting = new PendingCall(call, nextNumber++, path.nowMs());
+    HoldfastException refusal = refusal(waiting);
+    if (refusal != null) {
+      call.fail(refusal);
+      return;
+    }
+    pending.put(waiting.number, waiting);
+    if (lanes.add(waiting, canWrite())) {
+      send(waiting, call.data());
+    } else {
+      sendUnsent();
+    }
+    call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
+  }
+
+  /** Such a call is older than those that are arriving. */
+  private void makeAgain(ClientCall call) {
+    boolean before = isMakingAgain;
+    isMakingAgain = true;
+    try {
+      call.makeAgain();
+    } finally {
+      isMakingAgain = before;
+    }
+  }
+
+  /** Why the call is refused; null if it is accepted. */
+  private HoldfastException refusal(PendingCall waiting) {
+    Call call = waiting.call;
+    if (path.isClosing()) {
+      return new Unavailable("this client is closed");
+    }
+    if (!path.hasSession() && !mayMove(call)) {
+      return notConnected(call);
+    }
+    if (!isOfThisSession(call)) {
+      return new Unavailable(call + " did not run: its session was lost before it was sent");
+    }
+    if (pending.size() >= MOST_CALLS
+        && (lanes.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
+      return new Unavailable(call + " did not run: " + MOST_CALLS + " calls of this client wait already");
+    }
+    return null;
+  }
+
+  private Unavailable notConnected(Call call) {
+    return new Unavailable(call + " did not run: there is no connection to " + path.address() + " ("
+        + path.trouble() + "); this client is trying again");
+  }
+
+  /** Whether a call that was not sent can go on in the next session: it does not rely on what the last one held. */
+  private boolean mayMove(Call call) {
+    return call instanceof ClientCall ofProgram && (!heldBefore || ofProgram.knowsOfLoss());
+  }
+
+  private boolean isOfThisSession(Call call) {
+    return call.caller().session() == null || call.caller().session().equals(path.session());
+  }
+
+  // ---------------------------------------------------------------- sending
+
+  private boolean canWrite() {
+    return path.link() != null && path.link().unsentBytes() <= MOST_UNSENT_BYTES;
+  }
+
+  /** Sends as many of the waiting calls as the socket and the host take. */
+  void sendUnsent() {
+    List<PendingCall> overdue = new ArrayList<>();
+    while (canWrite()) {
+      PendingCall next = lanes.next();
+      if (next == null) {
+        break;
+      } else if (!next.sent && next.isOverdue(path.nowMs())) {
+        forget(next);
+        overdue.add(next);
+      } else {
+        sendLate(next);
+      }
+    }
+    for (PendingCall late : overdue) { // only now, because a handler that makes a call enters this method again
+      late.call.fail(unsentInTime(late));
+    }
+  }
+
+  /** Sends a call that has waited, or was sent before. */
+  private void sendLate(PendingCall waiting) {
+    send(waiting, waiting.call instanceof ClientCall ofProgram ? ofProgram.presentData() : waiting.call.data());
+  }
+
+  /** Fails the call if it cannot be written. */
+  private void send(PendingCall waiting, CallData data) {
+    BridgeLink link = path.link();
+    if (data.idempotencyKey() != null && !link.takesIdempotencyKeys()) {
+      String why = path.address() + " has an earlier version, which would ignore the idempotency key; upgrade the host";
+      refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
+          : new Unavailable(waiting.call + " did not run: " + why));
+      return;
+    }
+    long now = path.nowMs();
+    try {
+      CallFrames.call(link.out(), data, waiting.number, now);
+    } catch (FrameOutput.FrameTooLong e) {
+      refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
+          + ", the limit of a frame"));
+      return;
+    } catch (MalformedValue | IllegalArgumentException e) {
+      link.out().abandon();
+      refuse(waiting, new BadArguments(waiting.call + ": " + e.getMessage()));
+      return;
+    }
+    if (waiting.sent) {
+      repeats(waiting, now);
+    }
+    waiting.sent = true;
+    waiting.sentMs = now;
+    if (waiting.cancelled) {
+      CallFrames.cancel(link.out(), waiting.number);
+    }
+    link.flushSoon();
+  }
+
+  private void repeats(PendingCall waiting, long now) {
+    waiting.repeatedMs = waiting.repeatedMs == 0 ? now : waiting.repeatedMs;
+    if (path.link().isInCluster()) {
+      waiting.call.doubt();
+    }
+    if (waiting.call instanceof ClientCall call) {
+      call.repeated();
+    }
+  }
+
+  private void cancel(PendingCall waiting) {
+    if (!pending.containsKey(waiting.number) || waiting.cancelled) {
+      return;
+    }
+    waiting.cancelled = true;
+    if (!waiting.sent) {
+      refuse(waiting, new Cancelled(waiting.call + " was cancelled before it was sent"));
+    } else if (path.link() != null) {
+      CallFrames.cancel(path.link().out(), waiting.number);
+      path.link().flushSoon();
+    }
+  }
+
+  // ---------------------------------------------------------------- answers
+
+  /**
+   * A call was answered: a result, or a failure if that is not null.
+   *
+   * @param confirm whether the host keeps what the call removed until it hears that the program has it
+   */
+  void answered(long number, Value result, HoldfastException failure, boolean confirm) {
+    PendingCall answered = pending.get(number);
+    if (answered == null || failure instanceof Unavailable && isSentAgain(answered)) {
+      return;
+    }
+    forget(answered);
+    path.proved(answered.sentMs);
+    Call call = answered.call;
+    if (failure != null) {
+      call.fail(failure);
+    } else if (confirm && path.isClosing()) {
+      call.fail(new Unavailable(call + " had no effect: this client was closed, so its result goes back"));
+    } else {
+      holds = holds || result.truth() && call.mayTakeHold();
+      if (confirm && call instanceof ClientCall ofProgram) {
+        ofProgram.confirmWith(give -> path.received(call.caller().callId(), give));
+      } else if (confirm) {
+        path.received(call.caller().callId(), () -> { });
+      }
+      call.succeed(result);
+    }
+    sendUnsent();
+  }
+
+  /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
+  private boolean isSentAgain(PendingCall refused) {
+    if (refused.repeatedMs == 0 || !path.link().isInCluster()
+        || path.nowMs() - refused.repeatedMs >= path.address().patienceMs()) {
+      return false;
+    }
+    context.setTimer(REPEAT_MS, later -> {
+      if (pending.containsKey(refused.number) && path.link() != null) {
+        sendLate(refused);
+      }
+    });
+    return true;
+  }
+
+  // ---------------------------------------------------------------- what happens to the path
+
+  /** Sends the calls on a new connection. If that has a new session, the calls that have waited for it move there. */
+  void connected(BridgeLink link) {
+    lanes.setPlaces(Math.min(MOST_CALLS, link.mostCalls() - 1), Math.min(MOST_CALLS, link.spareCalls()));
+    List<PendingCall> all = List.copyOf(pending.values());
+    all.forEach(lanes::remove);
+    if (link.isResumed()) {
+      all.forEach(again -> lanes.add(again, false)); // the oldest first, and no more than this host takes
+      sendUnsent();
+    } else {
+      holds = false;
+      pending.clear();
+      all.forEach(moving -> makeAgain((ClientCall) moving.call));
+    }
+  }
+
+  void broken() {
+    failWhere(waiting -> waiting.sent && !waiting.call.caller().repeatable(), waiting -> new Unknown(
+        waiting.call + " was sent before the connection to " + path.address()
+            + " broke; it may have run, and cannot be repeated because it has no number"));
+  }
+
+  /** The host does not repeat answers of a session that has ended, so the fate of sent calls stays unknown. */
+  void sessionLost() {
+    heldBefore = holds;
+    failWhere(waiting -> waiting.sent || !mayMove(waiting.call), waiting -> waiting.sent
+        ? new Unknown(waiting.call + " was sent before its session was lost (" + path.trouble() + "); it may have run")
+        : new Unavailable(waiting.call + " did not run: its session was lost before it was sent"));
+  }
+
+  void closed() {
+    failWhere(waiting -> true, waiting -> waiting.sent
+        ? new Unknown(waiting.call + " was sent before this client was closed; it may have run")
+        : new Unavailable("this client is closed"));
+  }
+
+  /** Fails the calls that have waited for too long. */
+  void tick(long now) {
+    boolean isConnected = path.link() != null;
+    failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
+        && now >= waiting.call.deadlineMs() + (isConnected && waiting.sent ? GRACE_MS : 0)
+        && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
+            ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
+            : unsentInTime(waiting));
+    if (!lanes.waiting().isEmpty()) {
+      boolean isStuck = !canWrite() || lanes.isFull(); // otherwise they only wait for the windows of their objects
+      BridgeAddress address = path.address();
+      failWhere(waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
+          waiting -> !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
+              + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
+              + lanes.inFlight() + " unanswered calls, its limit"));
+      lanes.renewWindows(now);
+      sendUnsent();
+    }
+  }
+
+  private Timeout unsentInTime(PendingCall waiting) {
+    return new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + path.address());
+  }
+
+  private void failWhere(Predicate<PendingCall> which, Function<PendingCall, HoldfastException> why) {
+    for (PendingCall waiting : new ArrayList<>(pending.values())) {
+      if (pending.containsKey(waiting.number) && which.test(waiting)) { // a handler may have ended it meanwhile
+        refuse(waiting, why.apply(waiting));
+      }
+    }
+  }
+
+  private void refuse(PendingCall waiting, HoldfastException failure) {
+    forget(waiting);
+    waiting.call.fail(failure);
+  }
+
+  private void forget(PendingCall waiting) {
+    pending.remove(waiting.number);
+    lanes.remove(waiting);
+  }
+}
