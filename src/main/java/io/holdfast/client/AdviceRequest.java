@@ -21,7 +21,8 @@ final class AdviceRequest implements FrameDecoder.Sink {
   private static final long LONGEST_MS = 5_000;
 
   private final BridgeAddress address;
-  private final byte[] nonce;
+  private final byte[] key;
+  private final byte[] nonce = CallFrames.nonce();
   private final String node;
   private final boolean missesLeader;
   private final Promise<Boolean> advice = Promise.promise();
@@ -30,9 +31,9 @@ final class AdviceRequest implements FrameDecoder.Sink {
   private byte[] challenge;
 
   /** @param node the client's host @param missesLeader whether that says so; otherwise it is silent */
-  AdviceRequest(BridgeAddress address, byte[] nonce, String node, boolean missesLeader) {
+  AdviceRequest(BridgeAddress address, byte[] key, String node, boolean missesLeader) {
     this.address = address;
-    this.nonce = nonce;
+    this.key = key;
     this.node = node;
     this.missesLeader = missesLeader;
   }
@@ -68,18 +69,17 @@ final class AdviceRequest implements FrameDecoder.Sink {
 
   @Override
   public boolean frame(byte[] bytes, int offset, int length) {
-    byte[] key = address.key().bytes();
     if (!(ValueJson.fromBytes(bytes, offset, length) instanceof DictValue frame
         && frame.get("body") instanceof DictValue body)) {
       cancel();
     } else if (challenge == null) {
-      challenge = BridgeLink.bytes(body, "challenge");
-      write(DictValue.of("op", "advise", "nonce", BridgeLink.base64(nonce),
-          "proof", BridgeLink.base64(AuthProof.client(key, challenge, nonce)), "user", address.user().orElse(null),
+      challenge = Welcome.bytes(body, "challenge");
+      write(DictValue.of("op", "advise", "nonce", CallFrames.base64(nonce),
+          "proof", CallFrames.base64(AuthProof.client(key, challenge, nonce)), "user", address.user().orElse(null),
           "node", node, "leader", missesLeader ? false : null));
     } else {
       advice.tryComplete(Value.of(true).equals(body.get("move"))
-          && AuthProof.matches(AuthProof.server(key, challenge, nonce), BridgeLink.bytes(body, "proof")));
+          && AuthProof.matches(AuthProof.server(key, challenge, nonce), Welcome.bytes(body, "proof")));
     }
     return true;
   }

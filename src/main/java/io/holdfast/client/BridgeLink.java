@@ -6,9 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.IntValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
@@ -28,9 +26,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * One connection to a bridge: the handshake, then frames both ways. Used on one context only; a {@link BridgePath} has
@@ -39,38 +35,25 @@ import java.util.function.Supplier;
 final class BridgeLink implements FrameDecoder.Sink {
   /** The longest frame either way until the host has said what it takes. */
   private static final int FRAME_LIMIT = 16 << 20;
-  /** This client sends something at least this often, so that the host notices when the client's machine dies. */
-  static final long SILENCE_MS = 15_000;
   private static final long HANDSHAKE_MS = 5_000;
   private static final long HELLO = 1;
   private static final long PROVE = 2;
   /** Answers of calls have numbers from here. */
   static final long FIRST_CALL = 3;
 
-  /** What a client needs to resume its session. */
-  record Credentials(String session, byte[] secret, long leaseMs) {
-  }
-
   private final ContextInternal context;
   private final NetSocket socket;
   private final BridgeAddress address;
   private final BridgePath path;
-  private final byte[] nonce;
-  private final Optional<Credentials> before;
+  private final byte[] nonce = CallFrames.nonce();
+  private final Optional<Welcome> before;
   private final Promise<BridgeLink> ready;
   private final FrameDecoder decoder = new FrameDecoder(FRAME_LIMIT, this);
   private FrameOutput out = new FrameOutput(FRAME_LIMIT);
   private byte[] challenge;
   private String server = ""; // what the host calls itself
-  private Credentials credentials;
+  private Welcome welcome; // null until the handshake is over
   private long provedMs;
-  private boolean resumed;
-  private boolean inCluster;
-  private Optional<String> node = Optional.empty();
-  private boolean confirms;
-  private boolean takesIdempotencyKeys;
-  private long mostCalls;
-  private long spareCalls;
   private boolean flushWaits;
   private boolean closed;
   private boolean heard;
@@ -84,13 +67,12 @@ final class BridgeLink implements FrameDecoder.Sink {
   private boolean confirm;
   private boolean reachesLeader;
 
-  private BridgeLink(ContextInternal context, NetSocket socket, BridgeAddress address, BridgePath path, byte[] nonce,
-      Optional<Credentials> before) {
+  private BridgeLink(ContextInternal context, NetSocket socket, BridgeAddress address, BridgePath path,
+      Optional<Welcome> before) {
     this.context = context;
     this.socket = socket;
     this.address = address;
     this.path = path;
-    this.nonce = nonce;
     this.before = before;
     ready = context.promise();
   }
@@ -102,11 +84,11 @@ final class BridgeLink implements FrameDecoder.Sink {
    * @return fails with {@link Denied} for a wrong key, with {@link Unavailable} if no host answers there
    */
   static Future<BridgeLink> open(ContextInternal context, BridgeDialer dialer, BridgeAddress address, BridgePath path,
-      Supplier<byte[]> nonces, Optional<Credentials> before) {
+      Optional<Welcome> before) {
     return dialer.connect(address)
         .recover(e -> Future.failedFuture(new Unavailable("no connection to " + address + ": " + e.getMessage()
             + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()))))
-        .compose(socket -> new BridgeLink(context, socket, address, path, nonces.get(), before).start(dialer));
+        .compose(socket -> new BridgeLink(context, socket, address, path, before).start(dialer));
   }
 
   private Future<BridgeLink> start(BridgeDialer dialer) {
@@ -122,41 +104,13 @@ final class BridgeLink implements FrameDecoder.Sink {
     return ready.future().onComplete(done -> context.owner().cancelTimer(deadline));
   }
 
-  Credentials credentials() {
-    return credentials;
+  Welcome welcome() {
+    return welcome;
   }
 
   /** When this client sent what opened or resumed the session, in milliseconds of {@link System#nanoTime}. */
   long provedMs() {
     return provedMs;
-  }
-
-  /** Whether the host belongs to a cluster. Then it may refuse a call that another host has run before. */
-  boolean isInCluster() {
-    return inCluster;
-  }
-
-  boolean takesIdempotencyKeys() {
-    return takesIdempotencyKeys;
-  }
-
-  /** The id of the host in its cluster; empty if it has none, or is too old to say. */
-  Optional<String> node() {
-    return node;
-  }
-
-  /** Whether the host has resumed the session. */
-  boolean isResumed() {
-    return resumed;
-  }
-
-  /** How many unanswered calls the host accepts at a time. */
-  long mostCalls() {
-    return mostCalls;
-  }
-
-  long spareCalls() {
-    return spareCalls;
   }
 
   // ---------------------------------------------------------------- input
@@ -167,8 +121,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     try {
       decoder.feed(buffer);
     } catch (BadLength e) {
-      said = new Unavailable(address + " does not speak the protocol of a bridge: " + e.getMessage());
-      socket.close();
+      abandon(noBridge(e));
     }
   }
 
@@ -187,8 +140,7 @@ final class BridgeLink implements FrameDecoder.Sink {
         path.answered(number, null, new Unknown("the host answered the call, but the answer cannot be read: "
             + e.getMessage()), false);
       } else {
-        said = new Unavailable(address + " does not speak the protocol of a bridge: " + e.getMessage());
-        socket.close();
+        abandon(noBridge(e));
       }
     }
     return true;
@@ -209,7 +161,7 @@ final class BridgeLink implements FrameDecoder.Sink {
         type = in.getText();
       } else if (name.equals("address") && token == JsonToken.VALUE_STRING) {
         to = in.getText();
-      } else if (name.equals("body") && token == JsonToken.START_OBJECT && challenge != null && credentials != null) {
+      } else if (name.equals("body") && token == JsonToken.START_OBJECT && challenge != null && welcome != null) {
         readResult(in);
       } else if (name.equals("leader") && token == JsonToken.VALUE_FALSE) {
         reachesLeader = false;
@@ -225,7 +177,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       if (name.equals("result")) {
         result = ValueJson.read(in);
       } else if (name.equals("confirm")) {
-        confirm = confirms && in.currentToken() == JsonToken.VALUE_TRUE;
+        confirm = welcome.confirms() && in.currentToken() == JsonToken.VALUE_TRUE;
       } else {
         in.skipChildren();
       }
@@ -248,11 +200,15 @@ final class BridgeLink implements FrameDecoder.Sink {
         path.answered(number, null, OlderHost.explained(failure, server, OlderHost.CLIENT), false);
       } else {
         said = failure;
-        if (credentials == null && number >= 0) { // the handshake has failed; after other errors the host closes
+        if (welcome == null && number >= 0) { // the handshake has failed; after other errors the host closes
           socket.close();
         }
       }
     }
+  }
+
+  private Unavailable noBridge(Exception why) {
+    return new Unavailable(address + " does not speak the protocol of a bridge: " + why.getMessage());
   }
 
   private static long number(String text) {
@@ -279,71 +235,42 @@ final class BridgeLink implements FrameDecoder.Sink {
     try {
       if (number == HELLO && challenge == null) {
         prove(body);
-      } else if (number == PROVE && challenge != null && credentials == null) {
+      } else if (number == PROVE && challenge != null && welcome == null) {
         accept(body);
       }
     } catch (IllegalArgumentException e) { // base64
-      said = new Unavailable(address + " does not speak the protocol of a bridge: " + e.getMessage());
-      socket.close();
+      abandon(noBridge(e));
     }
   }
 
   private void prove(DictValue hello) {
-    challenge = bytes(hello, "challenge");
+    challenge = Welcome.bytes(hello, "challenge");
     server = hello.get("server") instanceof StringValue name ? name.value() : "";
     if (challenge.length != AuthProof.CHALLENGE_BYTES || !Value.of(AuthProof.PROTOCOL).equals(hello.get("protocol"))) {
-      said = new Unavailable(address + " speaks another version of the protocol; this client speaks version "
-          + AuthProof.PROTOCOL);
-      socket.close();
+      abandon(new Unavailable(address + " speaks another version of the protocol; this client speaks version "
+          + AuthProof.PROTOCOL));
       return;
     }
     provedMs = System.nanoTime() / 1_000_000;
-    DictValue resume = before.map(credentials -> DictValue.of("session", credentials.session(), "proof",
-        base64(AuthProof.resume(credentials.secret(), challenge, nonce)))).orElse(null);
-    CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", base64(nonce),
-        "proof", base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
-        "lease", address.leaseMs(), "idle", SILENCE_MS, "resume", resume, "user", address.user().orElse(null),
-        "name", address.name(), "language", "java", "confirms", true));
+    DictValue resume = before.map(earlier -> DictValue.of("session", earlier.session(), "proof",
+        CallFrames.base64(AuthProof.resume(earlier.secret(), challenge, nonce)))).orElse(null);
+    CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", CallFrames.base64(nonce),
+        "proof", CallFrames.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
+        "lease", address.leaseMs(), "idle", SessionLife.SILENCE_MS, "resume", resume,
+        "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true));
     flush();
   }
 
   private void accept(DictValue answer) {
-    if (!AuthProof.matches(AuthProof.server(address.key().bytes(), challenge, nonce), bytes(answer, "proof"))) {
-      said = new Denied(address + " does not know the key, so it may be an impostor; this client left");
-      socket.close();
+    if (!AuthProof.matches(AuthProof.server(address.key().bytes(), challenge, nonce), Welcome.bytes(answer, "proof"))) {
+      abandon(new Denied(address + " does not know the key, so it may be an impostor; this client left"));
       return;
     }
-    credentials = new Credentials(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0));
-    resumed = Value.of(true).equals(answer.get("resumed"));
-    inCluster = Value.of(true).equals(answer.get("cluster"));
-    node = answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty();
-    confirms = Value.of(true).equals(answer.get("confirms"));
-    takesIdempotencyKeys = Value.of(true).equals(answer.get(IdempotencyKey.FEATURE));
-    mostCalls = integer(answer, "calls", Long.MAX_VALUE);
-    spareCalls = integer(answer, "spare_calls", 0);
-    int frameLimit = (int) Math.min(integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
+    welcome = Welcome.of(answer);
+    int frameLimit = (int) Math.min(Welcome.integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
     decoder.limit(frameLimit);
     out = new FrameOutput(frameLimit);
     ready.complete(this);
-  }
-
-  private static String text(DictValue dict, String key) {
-    if (dict.get(key) instanceof StringValue text) {
-      return text.value();
-    }
-    throw new IllegalArgumentException("\"" + key + "\" is missing");
-  }
-
-  static byte[] bytes(DictValue dict, String key) {
-    return Base64.getDecoder().decode(text(dict, key));
-  }
-
-  private static long integer(DictValue dict, String key, long absent) {
-    return dict.get(key) instanceof IntValue number ? number.value() : absent;
-  }
-
-  static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
   }
 
   // ---------------------------------------------------------------- output
@@ -351,6 +278,12 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** Where frames are written to; {@link #flushSoon} must follow. */
   FrameOutput out() {
     return out;
+  }
+
+  /** Tells the host that the program has the result of that call. */
+  void sendReceipt(long callId) {
+    CallFrames.received(out, callId);
+    flushSoon();
   }
 
   /** Bytes written here that the socket has not taken yet. */

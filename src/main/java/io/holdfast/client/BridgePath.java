@@ -7,7 +7,6 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.AuthProof;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,6 +18,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -66,7 +66,7 @@ public final class BridgePath implements CallPath {
   private BridgeLink link; // null while there is no connection
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
   private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
-  private BridgeLink.Credentials credentials; // null when the session is lost
+  private Welcome welcome; // null when the session is lost
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
@@ -136,7 +136,7 @@ public final class BridgePath implements CallPath {
   }
 
   private void openFirst(long sinceMs, long waitMs) {
-    open(Optional.empty()).onSuccess(opened -> {
+    BridgeLink.open(context, dialer, address, this, Optional.empty()).onSuccess(opened -> {
       if (closed) {
         opened.abandon(new Unavailable("this client is closed"));
         return;
@@ -190,25 +190,17 @@ public final class BridgePath implements CallPath {
     return tried > 0;
   }
 
-  private Future<BridgeLink> open(Optional<BridgeLink.Credentials> before) {
-    return BridgeLink.open(context, dialer, address, this, BridgePath::randomNonce, before);
-  }
-
-  private static byte[] randomNonce() {
-    byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
-    RANDOM.nextBytes(nonce);
-    return nonce;
-  }
-
   private void adopt(BridgeLink opened) {
     link = opened;
-    credentials = opened.credentials();
+    welcome = opened.welcome();
     missesLeader = false;
-    inCluster = SessionLife.inCluster(credentials.leaseMs(), opened.provedMs());
-    session = credentials.session();
-    life = new SessionLife(credentials.leaseMs(), opened.provedMs());
-    lookout = opened.node().filter(node -> !address.others().isEmpty() && credentials.leaseMs() > 0)
-        .map(node -> new Lookout(context, dialer, BridgePath::randomNonce, address, node, this::moveTo)).orElse(null);
+    inCluster = SessionLife.inCluster(welcome.leaseMs(), opened.provedMs());
+    session = welcome.session();
+    life = new SessionLife(welcome.leaseMs(), opened.provedMs());
+    List<BridgeAddress> others = Stream.iterate(address, BridgeAddress::next).skip(1).limit(address.others().size())
+        .toList();
+    lookout = welcome.node().filter(node -> !others.isEmpty() && welcome.leaseMs() > 0)
+        .map(node -> new Lookout(context, dialer, address.key().bytes(), others, node, this::moveTo)).orElse(null);
     inDoubt = false;
     pings.clear();
     trouble = null;
@@ -217,12 +209,12 @@ public final class BridgePath implements CallPath {
     lastHeardMs = nowMs();
     lastPingMs = lastHeardMs;
     lastTickMs = lastHeardMs;
-    if (opened.isResumed()) {
-      receipts.repeat(opened);
+    if (welcome.isResumed()) {
+      receipts.repeat(opened::sendReceipt);
     } else {
       receipts.forget();
     }
-    calls.connected(opened);
+    calls.connected(welcome);
   }
 
   @Override
@@ -304,7 +296,7 @@ public final class BridgePath implements CallPath {
   }
 
   boolean hasSession() {
-    return credentials != null;
+    return welcome != null;
   }
 
   /** Stays true when the path is closed. */
@@ -342,8 +334,7 @@ public final class BridgePath implements CallPath {
     if (link == null) {
       receipts.sent();
     } else {
-      CallFrames.received(link.out(), callId);
-      link.flushSoon();
+      link.sendReceipt(callId);
     }
   }
 
@@ -356,7 +347,7 @@ public final class BridgePath implements CallPath {
 
   /** After a pause of this process what comes now may be older than the end of the session: that is told first. */
   void arriving() {
-    if (credentials != null && isLost(nowMs())) {
+    if (welcome != null && isLost(nowMs())) {
       doubt();
     }
   }
@@ -366,8 +357,8 @@ public final class BridgePath implements CallPath {
    * nothing there is more time: a host that was restarted may still resume it.
    */
   private boolean isLost(long ms) {
-    return mayHaveEnded(session) || (calls.holds() ? life.mayHaveEnded(ms) : credentials.leaseMs() > 0
-        && life.silentFor(ms) >= Math.max(SessionLife.surely(credentials.leaseMs()), address.patienceMs()));
+    return mayHaveEnded(session) || (calls.holds() ? life.mayHaveEnded(ms) : welcome.leaseMs() > 0
+        && life.silentFor(ms) >= Math.max(SessionLife.surely(welcome.leaseMs()), address.patienceMs()));
   }
 
   /** The oldest ping without an answer was answered. */
@@ -412,7 +403,7 @@ public final class BridgePath implements CallPath {
       return;
     }
     calls.broken();
-    if (credentials != null && credentials.leaseMs() == 0) { // the host may not have noticed: it would resume it
+    if (welcome != null && welcome.leaseMs() == 0) { // the host may not have noticed: it would resume it
       lose();
     }
     address = next;
@@ -421,8 +412,8 @@ public final class BridgePath implements CallPath {
 
   private void reconnect() {
     connecting = true;
-    open(Optional.ofNullable(credentials)).onComplete(done -> connecting = false).onSuccess(this::reconnected)
-        .onFailure(this::notReconnected);
+    BridgeLink.open(context, dialer, address, this, Optional.ofNullable(welcome))
+        .onComplete(done -> connecting = false).onSuccess(this::reconnected).onFailure(this::notReconnected);
   }
 
   private void notReconnected(Throwable why) {
@@ -432,14 +423,14 @@ public final class BridgePath implements CallPath {
       return;
     }
     trouble = why instanceof HoldfastException known ? known : new Unavailable(why.toString());
-    if (trouble instanceof Denied && credentials != null) { // another key: the session is out of reach
+    if (trouble instanceof Denied && welcome != null) { // another key: the session is out of reach
       lose();
     }
     if (more) {
       reconnect();
       return;
     }
-    long leaseMs = credentials == null ? Retries.NO_LEASE : credentials.leaseMs();
+    long leaseMs = welcome == null ? Retries.NO_LEASE : welcome.leaseMs();
     context.setTimer(retries.failed(leaseMs), again -> {
       if (closing == null) {
         reconnect();
@@ -450,20 +441,21 @@ public final class BridgePath implements CallPath {
   private void reconnected(BridgeLink opened) {
     if (closing != null) {
       link = opened;
-      receipts.repeat(opened);
+      receipts.repeat(opened::sendReceipt);
       goodbye = endSession(opened);
       return;
     }
-    if (credentials != null && isLost(nowMs())) {
+    if (welcome != null && isLost(nowMs())) {
       lose();
     }
-    if (credentials == null && opened.isResumed()) { // its loss was told meanwhile: nobody would give back what it has
-      receipts.repeat(opened);
+    boolean isResumed = opened.welcome().isResumed();
+    if (welcome == null && isResumed) { // its loss was told meanwhile: nobody would give back what it has
+      receipts.repeat(opened::sendReceipt);
       endSession(opened);
       reconnect();
       return;
     }
-    if (credentials != null && !opened.isResumed()) {
+    if (welcome != null && !isResumed) {
       trouble = new Unavailable("the host has ended the session");
       lose();
     }
@@ -480,7 +472,7 @@ public final class BridgePath implements CallPath {
 
   private void lose() {
     doubt();
-    credentials = null;
+    welcome = null;
     floor = received.getAsLong();
     calls.sessionLost();
     context.runOnContext(told -> sessionLost.run()); // a turn of its own: what it throws stops nothing here
@@ -493,7 +485,7 @@ public final class BridgePath implements CallPath {
       life.heardSince(lastTickMs);
     }
     lastTickMs = now;
-    if (closing == null && credentials != null && isLost(now + life.tickMs())) {
+    if (closing == null && welcome != null && isLost(now + life.tickMs())) {
       HoldfastException silence = new Unavailable(address + (session.equals(givenUp)
           ? " reached no leader for " + inCluster.silentFor(now) : " did not answer for " + life.silentFor(now))
           + " ms");
@@ -562,13 +554,13 @@ public final class BridgePath implements CallPath {
 
   /** Without a goodbye the host would keep what the session holds until its lease is over: so it is said again. */
   private void leave() {
-    boolean isOver = dismissed || credentials == null || life.mayHaveEnded(nowMs()) || credentials.leaseMs() == 0;
+    boolean isOver = dismissed || welcome == null || life.mayHaveEnded(nowMs()) || welcome.leaseMs() == 0;
     if (isOver || closed && context.owner().closeFuture().isClosed()) {
       finish();
       dialer.close();
       owner.remove(closeHook);
     } else {
-      context.setTimer(retries.failed(credentials.leaseMs()), again -> reconnect());
+      context.setTimer(retries.failed(welcome.leaseMs()), again -> reconnect());
     }
   }
 

@@ -2,13 +2,17 @@ package io.holdfast.client;
 
 import io.holdfast.model.CallData;
 import io.holdfast.value.DictValue;
+import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameOutput;
 import io.holdfast.wire.Json;
+import java.security.SecureRandom;
+import java.util.Base64;
 
 /** What a client writes to a bridge. */
 final class CallFrames {
   static final String AUTH = "holdfast.auth";
+  private static final SecureRandom RANDOM = new SecureRandom();
   private static final String OBJECT = "holdfast.object.";
   private static final String OBJECTS = "holdfast.objects";
   private static final String CANCEL = "holdfast.cancel";
@@ -51,5 +55,15 @@ final class CallFrames {
   /** A message of the handshake or the goodbye. */
   static void auth(FrameOutput out, long number, DictValue body) {
     out.begin().raw(SEND).text(AUTH).raw(REPLY).number(number).raw(BODY).value(body).raw('}').end();
+  }
+
+  static byte[] nonce() {
+    byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
+    RANDOM.nextBytes(nonce);
+    return nonce;
+  }
+
+  static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
   }
 }

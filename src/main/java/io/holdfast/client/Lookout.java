@@ -5,7 +5,6 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Looks for a better host while that of a connection is silent or reaches no leader. The client cannot tell a lost host
@@ -23,8 +22,8 @@ final class Lookout {
 
   private final ContextInternal context;
   private final BridgeDialer dialer;
-  private final Supplier<byte[]> nonces;
-  private final BridgeAddress own;
+  private final byte[] key;
+  private final List<BridgeAddress> addresses;
   private final String node;
   private final Consumer<BridgeAddress> move;
   private final List<Other> others = new ArrayList<>(); // empty while there is no trouble
@@ -42,15 +41,16 @@ final class Lookout {
   }
 
   /**
-   * @param node what the host at {@code own} is called in its cluster
-   * @param move gets the same addresses, with the better host first
+   * @param addresses of the other hosts
+   * @param node what the host of the connection is called in its cluster
+   * @param move gets the address of the better host
    */
-  Lookout(ContextInternal context, BridgeDialer dialer, Supplier<byte[]> nonces, BridgeAddress own, String node,
+  Lookout(ContextInternal context, BridgeDialer dialer, byte[] key, List<BridgeAddress> addresses, String node,
       Consumer<BridgeAddress> move) {
     this.context = context;
     this.dialer = dialer;
-    this.nonces = nonces;
-    this.own = own;
+    this.key = key;
+    this.addresses = addresses;
     this.node = node;
     this.move = move;
   }
@@ -67,9 +67,8 @@ final class Lookout {
     if (now != trouble) {
       stop();
       trouble = now;
-      for (BridgeAddress at = own; now != Trouble.NONE && others.size() < own.others().size();) {
-        at = at.next();
-        others.add(new Other(at));
+      if (now != Trouble.NONE) {
+        addresses.forEach(address -> others.add(new Other(address)));
       }
     }
     for (Other other : List.copyOf(others)) {
@@ -81,7 +80,7 @@ final class Lookout {
   }
 
   private void ask(Other other) {
-    other.request = new AdviceRequest(other.address, nonces.get(), node, trouble == Trouble.NO_LEADER);
+    other.request = new AdviceRequest(other.address, key, node, trouble == Trouble.NO_LEADER);
     Future<Boolean> advice = other.request.send(context, dialer);
     advice.onSuccess(shouldMove -> {
       other.request = null;

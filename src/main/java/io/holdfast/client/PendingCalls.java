@@ -200,7 +200,7 @@ final class PendingCalls {
   /** Fails the call if it cannot be written. */
   private void send(PendingCall waiting, CallData data) {
     BridgeLink link = path.link();
-    if (data.idempotencyKey() != null && !link.takesIdempotencyKeys()) {
+    if (data.idempotencyKey() != null && !link.welcome().takesIdempotencyKeys()) {
       String why = path.address() + " has an earlier version, which would ignore the idempotency key; upgrade the host";
       refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
           : new Unavailable(waiting.call + " did not run: " + why));
@@ -231,7 +231,7 @@ final class PendingCalls {
 
   private void repeats(PendingCall waiting, long now) {
     waiting.repeatedMs = waiting.repeatedMs == 0 ? now : waiting.repeatedMs;
-    if (path.link().isInCluster()) {
+    if (path.link().welcome().isInCluster()) {
       waiting.call.doubt();
     }
     if (waiting.call instanceof ClientCall call) {
@@ -285,7 +285,7 @@ final class PendingCalls {
 
   /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
   private boolean isSentAgain(PendingCall refused) {
-    if (refused.repeatedMs == 0 || !path.link().isInCluster()
+    if (refused.repeatedMs == 0 || !path.link().welcome().isInCluster()
         || path.nowMs() - refused.repeatedMs >= path.address().patienceMs()) {
       return false;
     }
@@ -300,11 +300,11 @@ final class PendingCalls {
   // ---------------------------------------------------------------- what happens to the path
 
   /** Sends the calls on a new connection. If that has a new session, the calls that have waited for it move there. */
-  void connected(BridgeLink link) {
-    lanes.setPlaces(Math.min(MOST_CALLS, link.mostCalls() - 1), Math.min(MOST_CALLS, link.spareCalls()));
+  void connected(Welcome welcome) {
+    lanes.setPlaces(Math.min(MOST_CALLS, welcome.mostCalls() - 1), Math.min(MOST_CALLS, welcome.spareCalls()));
     List<PendingCall> all = List.copyOf(pending.values());
     all.forEach(lanes::remove);
-    if (link.isResumed()) {
+    if (welcome.isResumed()) {
       all.forEach(again -> lanes.add(again, false)); // the oldest first, and no more than this host takes
       sendUnsent();
     } else {

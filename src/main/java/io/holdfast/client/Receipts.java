@@ -3,6 +3,7 @@ package io.holdfast.client;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * What the program has received, as far as the host may not know. The host keeps what a call took out of an object
@@ -40,11 +41,8 @@ final class Receipts {
     }
   }
 
-  void repeat(BridgeLink link) {
-    if (!unproved.isEmpty()) {
-      unproved.forEach(receipt -> CallFrames.received(link.out(), receipt.callId));
-      link.flushSoon();
-    }
+  void repeat(LongConsumer send) {
+    unproved.forEach(receipt -> send.accept(receipt.callId));
   }
 
   /** The session has ended. */

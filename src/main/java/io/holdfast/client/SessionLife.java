@@ -8,6 +8,8 @@ package io.holdfast.client;
  * <p>Times are in milliseconds. One thread may change it; any may read it.
  */
 final class SessionLife {
+  /** This client sends something at least this often, so that the host notices when the client's machine dies. */
+  static final long SILENCE_MS = 15_000;
   /** Two clocks drift apart by much less than this part of the time. */
   private static final int DRIFT_PART = 100;
   /** For timers that run late, at most this part of the time. */
@@ -86,7 +88,6 @@ final class SessionLife {
 
   /** After so long a silence a new connection is tried while there is still time to resume the session. */
   long silenceMs() {
-    return leaseMs == 0 ? BridgeLink.SILENCE_MS
-        : Math.max(SHORTEST_SILENCE_MS, Math.min(BridgeLink.SILENCE_MS, leaseMs / 2));
+    return leaseMs == 0 ? SILENCE_MS : Math.max(SHORTEST_SILENCE_MS, Math.min(SILENCE_MS, leaseMs / 2));
   }
 }
