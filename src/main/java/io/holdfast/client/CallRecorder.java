@@ -5,14 +5,12 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.records.StoredRecords;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 
 /** A proxy that records the calls of a batch instead of sending them. */
-class CallRecorder implements InvocationHandler {
+class CallRecorder {
   private final TypeModel model;
   private final StoredRecords stored;
   private final RecordedCalls calls;
@@ -27,24 +25,7 @@ class CallRecorder implements InvocationHandler {
   }
 
   Object newProxy() {
-    Class<?> type = model.declaration();
-    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this);
-  }
-
-  @Override
-  public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-    OperationModel operation = model.operation(method);
-    if (operation != null) {
-      return note(operation, arguments);
-    }
-    if (method.isDefault()) {
-      return InvocationHandler.invokeDefault(proxy, method, arguments);
-    }
-    return switch (method.getName()) {
-      case "equals" -> proxy == arguments[0];
-      case "hashCode" -> System.identityHashCode(proxy);
-      default -> "a batch of calls of a " + model.name();
-    };
+    return TypedProxies.withObjects(model, "a batch of calls of a ", this::note);
   }
 
   private Future<Object> note(OperationModel operation, Object[] arguments) {

@@ -1,14 +1,11 @@
 package io.holdfast.client;
 
-import java.util.HashSet;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns of what a client's calls have taken too late, and cannot give back. Thread-safe. */
 final class LateResults {
   static final int MOST_PER_MINUTE = 20;
-  private static final long MINUTE_MS = 60_000;
   private static final Logger LOG = LoggerFactory.getLogger(SharedObjects.class);
 
   /** Why a result cannot go back, and what the program should do instead. */
@@ -25,16 +22,11 @@ final class LateResults {
     }
   }
 
-  private final Set<String> warned = new HashSet<>();
-  private long sinceMs;
+  private final WarningLimit limit = new WarningLimit(MOST_PER_MINUTE);
 
   /** Names each call once a minute. */
-  synchronized void warn(String call, Obstacle obstacle, long nowMs) {
-    if (warned.isEmpty() || nowMs - sinceMs >= MINUTE_MS) {
-      warned.clear();
-      sinceMs = nowMs;
-    }
-    if (warned.size() < MOST_PER_MINUTE && warned.add(call)) {
+  void warn(String call, Obstacle obstacle, long nowMs) {
+    if (limit.admits(call, nowMs)) {
       LOG.warn("{} has taken an item or a lock for a wait that seems to have timed out. Unless the program still uses "
           + "the result, the item is lost or the lock stays held. {}. See "
           + "docs/reference/java-client.md#giving-up-a-wait", call, obstacle.advice);

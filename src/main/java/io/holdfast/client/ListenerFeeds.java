@@ -7,6 +7,7 @@ import io.holdfast.model.reference.ReferenceScope;
 import io.vertx.core.Handler;
 import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,7 @@ final class ListenerFeeds {
 
   final CallMaker calls;
   private final Map<String, ListenerFeed> byObject = new HashMap<>();
-  private final NoticeLog noticeLog = new NoticeLog();
+  private final WarningLimit warnings = new WarningLimit(10); // a restart can end thousands of used-up listeners
   private long lastId;
   private volatile boolean isClosed;
   private volatile Handler<ListenerNotice> handler;
@@ -62,7 +63,7 @@ final class ListenerFeeds {
     if (calls.isVertxClosing()) {
       return;
     } else if (own == null) {
-      if (noticeLog.admits(notice, calls.nowMs())) {
+      if (warnings.admits(List.of(notice.object(), notice.kind()), calls.nowMs())) {
         log.warn((notice.kind() == ListenerNotice.Kind.ENDED
             ? "a listener of '{}' has ended: {}. To react to this, call objects.onListenerNotice()"
             : "a listener of '{}' may have missed events: {}. To read the object's state again then, call "

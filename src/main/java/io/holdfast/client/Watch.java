@@ -124,29 +124,25 @@ public final class Watch implements ReadStream<WatchEvent> {
 
   @Override
   public Watch handler(Handler<WatchEvent> next) {
-    run(() -> {
+    return run(() -> {
       handler = next;
       tell();
     });
-    return this;
   }
 
   @Override
   public Watch exceptionHandler(Handler<Throwable> next) {
-    run(() -> exceptionHandler = next);
-    return this;
+    return run(() -> exceptionHandler = next);
   }
 
   @Override
   public Watch endHandler(Handler<Void> next) {
-    run(() -> endHandler = next);
-    return this;
+    return run(() -> endHandler = next);
   }
 
   @Override
   public Watch pause() {
-    run(() -> demand = 0);
-    return this;
+    return run(() -> demand = 0);
   }
 
   @Override
@@ -159,19 +155,19 @@ public final class Watch implements ReadStream<WatchEvent> {
     if (amount < 0) {
       throw new IllegalArgumentException("fetch takes the number of further events, which cannot be " + amount);
     }
-    run(() -> {
+    return run(() -> {
       demand = demand + amount < 0 ? Long.MAX_VALUE : demand + amount;
       tell();
     });
-    return this;
   }
 
-  private void run(Runnable task) {
+  private Watch run(Runnable task) {
     if (context.inThread()) {
       task.run();
     } else {
       context.runOnContext(there -> task.run());
     }
+    return this;
   }
 
   // ---------------------------------------------------------------- telling

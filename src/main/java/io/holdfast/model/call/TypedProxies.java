@@ -32,6 +32,11 @@ public final class TypedProxies {
 
   /** The same without conversions. */
   public static Object withObjects(TypeModel model, BiFunction<OperationModel, Object[], Object> calls) {
+    return withObjects(model, "a proxy of a ", calls);
+  }
+
+  /** @param what the words before the type's name in the proxy's {@code toString} */
+  public static Object withObjects(TypeModel model, String what, BiFunction<OperationModel, Object[], Object> calls) {
     Class<?> type = model.declaration();
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
       OperationModel operation = model.operation(method);
@@ -43,7 +48,7 @@ public final class TypedProxies {
       return switch (method.getName()) {
         case "equals" -> proxy == arguments[0];
         case "hashCode" -> System.identityHashCode(proxy);
-        default -> "a proxy of a " + model.name();
+        default -> what + model.name();
       };
     });
   }
