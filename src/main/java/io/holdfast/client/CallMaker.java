@@ -57,18 +57,17 @@ final class CallMaker {
   final Set<Watch> watches = ConcurrentHashMap.newKeySet();
   final boolean comparesByIdentity = EarlierRules.comparesByIdentity();
   final NamedExceptions exceptions;
+  final LostHolds lostHolds;
+  final GivenUpCalls givenUp = new GivenUpCalls();
+  final Replacements replacements = new Replacements(LoggerFactory.getLogger(SharedObjects.class),
+      "To get ObjectGone instead, use objects.pinned(proxy). ");
+  final LateResults lateResults = new LateResults();
+  final CallNumbers numbers = new CallNumbers();
 
   private final Vertx vertx;
   private final CallPath path;
   private final CallMemory.ClientsMemory clientsMemory;
-  private final CallNumbers numbers = new CallNumbers();
   private final CallWindow window; // null if nothing keeps answers, or if the path has its own
-  private final LostHolds lostHolds;
-  private final GivenUpCalls givenUp = new GivenUpCalls();
-  private final LateResults lateResults = new LateResults();
-  private final Replacements replacements = new Replacements(LoggerFactory.getLogger(SharedObjects.class),
-      "To get ObjectGone instead, use objects.pinned(proxy). ");
-  private final ListenerFeeds listeners = new ListenerFeeds(this);
   private final boolean withdraws = EarlierRules.withdraws();
   private final Set<Future<?>> heldBack = ConcurrentHashMap.newKeySet(); // each completes when a call is sent
   private volatile boolean sendsLastCalls;
@@ -207,10 +206,6 @@ final class CallMaker {
     path.opened().onComplete(open -> send(newCall(CallTarget.of(object), operation, arguments,
         path.deadlineToSend(nowMs() + timeoutMs), answer)));
     return answer.future();
-  }
-
-  ListenerFeeds listeners() {
-    return listeners;
   }
 
   /** Equal for two clients whose names surely mean the same objects. */
@@ -396,29 +391,12 @@ final class CallMaker {
     return !isClosed() && session.equals(path.session()) && !path.mayHaveEnded(session);
   }
 
-  LostHolds lostHolds() {
-    return lostHolds;
-  }
-
-  GivenUpCalls givenUp() {
-    return givenUp;
-  }
-
-  Replacements replacements() {
-    return replacements;
-  }
-
-  LateResults lateResults() {
-    return lateResults;
-  }
-
   long nowMs() {
     return path.nowMs();
   }
 
   /** Ends the session. */
   Future<Void> close() {
-    listeners.close();
     if (heldBack.isEmpty()) {
       return givenUp.settleBefore(path::close, promise());
     }
@@ -430,10 +408,6 @@ final class CallMaker {
       sendsLastCalls = false;
       return givenUp.settleBefore(path::close, promise());
     });
-  }
-
-  CallNumbers numbers() {
-    return numbers;
   }
 
   /** A numbered call has its answer: no object has to keep it any longer. */

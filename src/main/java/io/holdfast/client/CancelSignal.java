@@ -1,9 +1,11 @@
 package io.holdfast.client;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Cancels calls when the user's future completes. It listens to that future only once, however many calls are made,
@@ -12,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CancelSignal {
   private final Future<?> signal;
   private final Set<ClientCall> underWay = ConcurrentHashMap.newKeySet();
-  private final Set<PagedStream<?, ?>> streams = ConcurrentHashMap.newKeySet();
+  private final Set<Consumer<HoldfastException>> streams = ConcurrentHashMap.newKeySet();
 
   private CancelSignal(Future<?> signal) {
     this.signal = signal;
@@ -39,20 +41,20 @@ final class CancelSignal {
     underWay.remove(call);
   }
 
-  /** A stream ends with the signal, whatever it waits for. */
-  void add(PagedStream<?, ?> stream) {
+  /** A stream ends with the signal, whatever it waits for. @param stream fails it */
+  void add(Consumer<HoldfastException> stream) {
     streams.add(stream);
     if (signal.isComplete()) {
       cancel(stream);
     }
   }
 
-  void remove(PagedStream<?, ?> stream) {
+  void remove(Consumer<HoldfastException> stream) {
     streams.remove(stream);
   }
 
-  private static void cancel(PagedStream<?, ?> stream) {
-    stream.fail(new Cancelled("the signal of the actor's proxy has cancelled the read"));
+  private static void cancel(Consumer<HoldfastException> stream) {
+    stream.accept(new Cancelled("the signal of the actor's proxy has cancelled the read"));
   }
 
   boolean isGiven() {

@@ -50,7 +50,7 @@ final class ClientCall extends Call {
 
   /** What to send if the call has waited here: the floor has risen since, and hosts keep few answers above it. */
   CallData presentData() {
-    return caller().repeatable() ? data().withCaller(calls.numbers().present(caller())) : data();
+    return caller().repeatable() ? data().withCaller(calls.numbers.present(caller())) : data();
   }
 
   /** Makes it in the present session: it was never sent in its own, which was lost. */
@@ -138,7 +138,7 @@ final class ClientCall extends Call {
   @Override
   protected void answered(Value result, HoldfastException failure) {
     request.memory().free();
-    calls.lostHolds().tellOverdue();
+    calls.lostHolds.tellOverdue();
     if (request.terms().cancel() != null) {
       request.terms().cancel().remove(this);
     }

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.PassedReferences.Passing;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
@@ -11,7 +12,6 @@ import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -51,15 +51,6 @@ final class ListenerFeed {
   // of the one poll that is under way
   private int failures;
   private int refusals;
-
-  /**
-   * A listener as the argument of one call.
-   *
-   * @param ready completes when the call may be sent
-   * @param settle runs when it has its answer
-   */
-  record Passing(RefValue reference, Future<?> ready, Runnable settle) {
-  }
 
   ListenerFeed(ListenerFeeds feeds, String object) {
     this.feeds = feeds;

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.client.PassedReferences.Passing;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.model.reference.ReferenceScope;
@@ -32,10 +33,10 @@ final class ListenerFeeds {
    *
    * @param context on which it runs; null for a thread that may block
    */
-  ListenerFeed.Passing pass(String object, Object listener, JavaType type, ContextInternal context,
+  Passing pass(String object, Object listener, JavaType type, ContextInternal context,
       ReferenceScope scope) {
     ListenerFeed feed;
-    ListenerFeed.Passing passing;
+    Passing passing;
     boolean isNew;
     synchronized (this) {
       String root = ReferenceNames.rootOf(object);

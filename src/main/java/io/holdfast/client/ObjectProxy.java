@@ -35,6 +35,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   private static final Logger log = LoggerFactory.getLogger(ObjectProxy.class);
 
   private final CallMaker calls;
+  private final ListenerFeeds listeners;
   private final ReceivedReferences received;
   private final TypeModel model;
   private final Reference reference;
@@ -47,10 +48,11 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
    * @param holder whom locks belong to: a caller without a number
    * @param hold what that holder has; null for objects that nobody holds
    */
-  ObjectProxy(CallMaker calls, ReceivedReferences received, TypeModel model, Reference reference, Caller holder,
-      HoldWatch hold, CallTerms terms) {
+  ObjectProxy(CallMaker calls, ListenerFeeds listeners, ReceivedReferences received, TypeModel model,
+      Reference reference, Caller holder, HoldWatch hold, CallTerms terms) {
     this.received = received;
     this.calls = calls;
+    this.listeners = listeners;
     this.model = model;
     this.reference = reference;
     this.holder = holder;
@@ -72,11 +74,11 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   }
 
   ObjectProxy with(CallTerms other) {
-    return new ObjectProxy(calls, received, model, reference, holder, hold, other);
+    return new ObjectProxy(calls, listeners, received, model, reference, holder, hold, other);
   }
 
   ObjectProxy pinned() {
-    return new ObjectProxy(calls, received, model, reference.pinned(), holder, hold, terms);
+    return new ObjectProxy(calls, listeners, received, model, reference.pinned(), holder, hold, terms);
   }
 
   /** Sends the recorded calls as one, with the proxy's holder, deadline and guard. */
@@ -88,7 +90,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   }
 
   LostHolds lostHolds() {
-    return calls.lostHolds();
+    return calls.lostHolds;
   }
 
   TypeModel model() {
@@ -248,9 +250,9 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   }
 
   /** A blocking caller's listener may block, too, so it never runs on an event loop. */
-  private ListenerFeed.Passing pass(Object proxy, Object listener, JavaType type) {
+  private PassedReferences.Passing pass(Object proxy, Object listener, JavaType type) {
     ContextInternal context = calls.callersContext();
-    return calls.listeners().pass(reference.name(), listener, type, context == null
+    return listeners.pass(reference.name(), listener, type, context == null
         || context.isEventLoopContext() && !context.inThread() ? null : context.unwrap(), received.forEventsOf(proxy));
   }
 

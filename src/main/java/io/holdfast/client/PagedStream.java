@@ -22,6 +22,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * States, entries or answers of actors, or results of a pool. The stream asks the host for more only when its handler
@@ -89,6 +90,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   private final PageSource<T> source;
   private final ItemFeed<T> feed; // a stream has either this, or a client and a source
   final CancelSignal cancel; // null for none
+  private final Consumer<HoldfastException> onCancel = this::fail;
 
   // on the context
   private final Queue<T> items = new LinkedList<>(); // the answer of an operation may be null
@@ -245,7 +247,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     isBusy = true;
     client.open.add(this);
     if (cancel != null) {
-      cancel.add(this);
+      cancel.add(onCancel);
     }
     client.classes.readerOf(source.classes()).onComplete(known -> run(() -> {
       isBusy = false;
@@ -287,7 +289,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   private void stopWaiting() {
     client.open.remove(this);
     if (cancel != null) {
-      cancel.remove(this);
+      cancel.remove(onCancel);
     }
   }
 

@@ -28,12 +28,21 @@ import java.util.stream.Stream;
  * and the client polls for the listeners' events. Arguments are converted at once, since the caller may change them.
  */
 final class PassedReferences extends ReferenceScope {
-  private final BiFunction<Object, JavaType, ListenerFeed.Passing> listeners;
+  private final BiFunction<Object, JavaType, Passing> listeners;
   private Map<Value, Future<RefValue>> placeholders = Map.of();
-  private List<ListenerFeed.Passing> passings = List.of();
+  private List<Passing> passings = List.of();
+
+  /**
+   * A listener as the argument of one call.
+   *
+   * @param ready completes when the call may be sent
+   * @param settle runs when it has its answer
+   */
+  record Passing(RefValue reference, Future<?> ready, Runnable settle) {
+  }
 
   /** @param listeners registers a listener; null if the call takes none */
-  PassedReferences(BiFunction<Object, JavaType, ListenerFeed.Passing> listeners) {
+  PassedReferences(BiFunction<Object, JavaType, Passing> listeners) {
     this.listeners = listeners;
   }
 
@@ -66,7 +75,7 @@ final class PassedReferences extends ReferenceScope {
     if (listeners == null) {
       return null;
     }
-    ListenerFeed.Passing passing = listeners.apply(local, type);
+    Passing passing = listeners.apply(local, type);
     passings = Stream.concat(passings.stream(), Stream.of(passing)).toList();
     return passing.reference();
   }
@@ -78,7 +87,7 @@ final class PassedReferences extends ReferenceScope {
   /** Completes, on any thread, when the call can be sent. */
   Future<?> ready() {
     return Future.all(Stream.concat(placeholders.values().stream(),
-        passings.stream().map(ListenerFeed.Passing::ready)).toList());
+        passings.stream().map(Passing::ready)).toList());
   }
 
   /** The arguments with the references that were found. */

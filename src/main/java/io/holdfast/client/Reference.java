@@ -83,11 +83,14 @@ final class Reference {
 
   /** A reference to the object that this one means now, or finds next. */
   Reference pinned() {
-    return toOneObject(name, () -> {
-      Promise<RefValue> present = Promise.promise();
-      await(LAST, result -> result.onComplete(present));
-      return present.future();
-    });
+    return toOneObject(name, this::next);
+  }
+
+  /** The object to which a call would go that is made now. */
+  Future<RefValue> next() {
+    Promise<RefValue> present = Promise.promise();
+    await(LAST, result -> result.onComplete(present));
+    return present.future();
   }
 
   private void search() {

@@ -117,6 +117,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final StateClient states;
   private final HostOperations finder; // its Futures need no context, whose thread may be waiting for them
   private final ReceivedReferences received;
+  private final ListenerFeeds listeners;
   private final HeldCalls heldByName = new HeldCalls();
 
   private SharedObjects(Vertx vertx, CallPath path, CallMaker calls, AtomicLong holders, CallTerms terms,
@@ -126,6 +127,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     this.calls = calls;
     this.holders = holders;
     this.terms = terms;
+    listeners = withFutures == null ? new ListenerFeeds(calls) : withFutures.listeners;
     received = new ReceivedReferences(withFutures == null ? this : withFutures, withFutures != null, null);
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(HOST_MODEL, hostReference);
@@ -279,10 +281,10 @@ public final class SharedObjects implements ProxiesWithOptions {
     Supplier<Future<RefValue>> search = () -> create.get().map(SharedObjects::reference);
     boolean expires = Replacements.expiresWith(options);
     if (expires) {
-      name.ifPresent(calls.replacements()::expires); // for the other proxies of the name
+      name.ifPresent(calls.replacements::expires); // for the other proxies of the name
     }
     return declaration.cast(proxy(model(declaration, valueTypes), name.isEmpty() ? Reference.toOneObject("", search)
-        : Reference.byName(name.get(), expires ? search : new NameSearch(calls.replacements(), create))));
+        : Reference.byName(name.get(), expires ? search : new NameSearch(calls.replacements, create))));
   }
 
   /**
@@ -314,7 +316,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   Reference named(String name) {
     given(name);
-    return Reference.byName(name, new NameSearch(calls.replacements(), () -> finder.find(name)));
+    return Reference.byName(name, new NameSearch(calls.replacements, () -> finder.find(name)));
   }
 
   /** A typed proxy for the object that a reference means, and never for another one of the same name. */
@@ -351,8 +353,8 @@ public final class SharedObjects implements ProxiesWithOptions {
   ObjectProxy handler(TypeModel model, Reference reference) {
     Caller holder = new Caller(path.session(), "proxy-" + holders.incrementAndGet(), Call.NOT_REPEATED, 0);
     boolean canBeHeld = HoldOperations.class.isAssignableFrom(model.declaration());
-    HoldWatch hold = canBeHeld ? new HoldWatch(calls.lostHolds()) : null;
-    return new ObjectProxy(calls, received, model, reference, holder, hold, terms);
+    HoldWatch hold = canBeHeld ? new HoldWatch(calls.lostHolds) : null;
+    return new ObjectProxy(calls, listeners, received, model, reference, holder, hold, terms);
   }
 
   static RefValue reference(HostOperations.Created created) {
@@ -501,7 +503,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * listener does, in the order of its events. Without one, the client logs a warning.
    */
   public SharedObjects onListenerNotice(Handler<ListenerNotice> handler) {
-    calls.listeners().onNotice(handler);
+    listeners.onNotice(handler);
     return this;
   }
 
@@ -808,6 +810,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   public Future<Void> close() {
     Future<Void> unwatched = new StopSteps().runEach(List.copyOf(calls.watches), Watch::close)
         .run(states::close).done();
+    listeners.close();
     return calls.close().compose(closed -> unwatched); // that future first, because it has the caller's context
   }
 

@@ -226,7 +226,7 @@ final class TakingCall implements Closeable {
         context.closeFuture().remove(this);
       }
     }
-    calls.givenUp().remove(this);
+    calls.givenUp.remove(this);
     if (wasWithdrawn) {
       advance();
     } else {
@@ -308,7 +308,7 @@ final class TakingCall implements Closeable {
     }
     advanceOrEndWithVerticle();
     if (isWanted() || !found.isCancellable()) {
-      calls.givenUp().remove(this);
+      calls.givenUp.remove(this);
     }
   }
 
@@ -347,7 +347,7 @@ final class TakingCall implements Closeable {
     notePresence(isWanted);
     Runnable action = !isStale && (isWanted || lingers()) ? continuation() : withdrawal();
     if (isAway && phase != TakingPhase.IDLE && (phase != TakingPhase.SENT || takings.isCancellable())) {
-      calls.givenUp().add(this);
+      calls.givenUp.add(this);
     }
     return action;
   }
@@ -357,7 +357,7 @@ final class TakingCall implements Closeable {
       return NOTHING;
     }
     isLookingUp = true;
-    calls.givenUp().add(this);
+    calls.givenUp.add(this);
     return () -> lookUp.get().otherwise(Takings.NOTHING).onSuccess(this::lookedUp);
   }
 
@@ -438,7 +438,7 @@ final class TakingCall implements Closeable {
     }
     (known == null ? lookUp.get() : Future.succeededFuture(known)).onSuccess(found -> {
       if (found != Takings.DECLARED && found.areIn(late, result)) {
-        calls.lateResults().warn(late.toString(), obstacle, calls.nowMs());
+        calls.lateResults.warn(late.toString(), obstacle, calls.nowMs());
       }
     });
   }

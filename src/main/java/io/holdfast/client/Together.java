@@ -10,7 +10,6 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -141,7 +140,7 @@ public final class Together {
 
   private Future<Map<Reference, RefValue>> find() {
     Map<Reference, Future<RefValue>> searches = new HashMap<>();
-    objects.forEach(reference -> searches.computeIfAbsent(reference, Together::found));
+    objects.forEach(reference -> searches.computeIfAbsent(reference, Reference::next));
     return Future.all(new ArrayList<>(searches.values())).map(all -> {
       Map<Reference, RefValue> found = new HashMap<>();
       searches.forEach((reference, search) -> found.put(reference, search.result()));
@@ -163,12 +162,6 @@ public final class Together {
     Map<String, Long> incarnations = new HashMap<>();
     return found.values().stream().anyMatch(object ->
         incarnations.computeIfAbsent(object.name(), first -> object.incarnation()) != object.incarnation());
-  }
-
-  private static Future<RefValue> found(Reference reference) {
-    Promise<RefValue> found = Promise.promise();
-    reference.await(Reference.LAST, result -> result.onComplete(found));
-    return found.future();
   }
 
   CallTerms terms() {

@@ -118,17 +118,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   @Override
   public V compute(K key, BiFunction<? super K, ? super V, ? extends V> function) {
-    Objects.requireNonNull(function);
-    Value storedKey = convert.ofKey(key);
-    while (true) {
-      Value stored = read(storedKey);
-      V present = convert.value(stored);
-      Function<V, Value> writer = convert.replacing(stored, present);
-      V value = function.apply(key, present);
-      if (change(storedKey, stored, value, writer)) {
-        return value;
-      }
-    }
+    return compute(key, function, false);
   }
 
   @Override
@@ -147,14 +137,19 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
   @Override
   public V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends V> function) {
+    return compute(key, function, true);
+  }
+
+  private V compute(K key, BiFunction<? super K, ? super V, ? extends V> function, boolean onlyIfPresent) {
     Objects.requireNonNull(function);
     Value storedKey = convert.ofKey(key);
     while (true) {
       Value stored = read(storedKey);
       V present = convert.value(stored);
       Function<V, Value> writer = convert.replacing(stored, present);
-      V value = present == null ? null : function.apply(key, present);
-      if (present == null || change(storedKey, stored, value, writer)) {
+      boolean skips = onlyIfPresent && present == null;
+      V value = skips ? null : function.apply(key, present);
+      if (skips || change(storedKey, stored, value, writer)) {
         return value;
       }
     }
