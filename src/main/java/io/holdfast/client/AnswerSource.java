@@ -42,7 +42,7 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
     CallTerms terms = CallTerms.NONE.withCancel(CancelSignal.of(closed.future()));
     this.name = name;
     this.function = Objects.requireNonNull(function, "'question' is null; pass a method such as Auction::highest");
-    this.host = (HostOperations) ObjectProxy.behind(host).with(terms).newProxy();
+    this.host = ObjectProxy.behind(host).with(terms).newProxy();
     actor = ObjectProxy.behind(proxy).with(terms);
     readOnly = (T) TypedProxies.withObjects(actor.model(), (operation, arguments) -> {
       hasCalled = true;

@@ -114,9 +114,8 @@ public final class BlockingClient {
    *
    * @param wanted may be asked several times and on any thread; must not block
    */
-  @SuppressWarnings("unchecked") // as above
   public <T> T receivingIf(T proxy, BooleanSupplier wanted) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    return (T) handler.with(handler.terms().withWanted(wanted)).newProxy();
+    return handler.with(handler.terms().withWanted(wanted)).newProxy();
   }
 }

@@ -275,28 +275,23 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   // ---------------------------------------------------------------- output
 
-  /** Where frames are written to; {@link #flushSoon} must follow. */
+  /** Where frames are written to. They are sent at the end of this turn of the event loop. */
   FrameOutput out() {
+    if (!flushWaits) {
+      flushWaits = true;
+      context.nettyEventLoop().execute(this::flush);
+    }
     return out;
   }
 
   /** Tells the host that the program has the result of that call. */
   void sendReceipt(long callId) {
-    CallFrames.received(out, callId);
-    flushSoon();
+    CallFrames.received(out(), callId);
   }
 
   /** Bytes written here that the socket has not taken yet. */
   long unsentBytes() {
     return unsentBytes + out.size();
-  }
-
-  /** Sends what has been written at the end of this turn of the event loop. */
-  void flushSoon() {
-    if (!flushWaits) {
-      flushWaits = true;
-      context.nettyEventLoop().execute(this::flush);
-    }
   }
 
   private void flush() {
@@ -307,10 +302,10 @@ final class BridgeLink implements FrameDecoder.Sink {
       unsentBytes += size;
       socket.write(bytes).onComplete(done -> {
         unsentBytes -= size;
-        path.drained();
+        path.calls.sendUnsent();
       });
     }
-    path.flushed();
+    path.receipts.sent();
   }
 
   // ---------------------------------------------------------------- the end

@@ -45,13 +45,20 @@ public final class BridgePath implements CallPath {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long GOODBYE_MS = 2_000;
 
+  // for its link and its calls, which only read them
+  final PendingCalls calls;
+  final Receipts receipts = new Receipts();
+  volatile BridgeAddress address; // written on the context; the host in use comes first
+  BridgeLink link; // null while there is no connection
+  Welcome welcome; // null when the session is lost
+  HoldfastException trouble; // why there is no connection
+  Promise<Void> closing; // null until it begins to close
+
   private final ContextInternal context;
   private final CloseFuture owner;
   private final Closeable closeHook = done -> close().onComplete(done);
   private final BridgeDialer dialer;
   private final Promise<BridgePath> connected;
-  private final PendingCalls calls;
-  private volatile BridgeAddress address; // written on the context; the host in use comes first
   private volatile String session;
   private volatile boolean inDoubt; // whether the session still lives
   private volatile String givenUp; // a session that the next tick loses
@@ -62,25 +69,20 @@ public final class BridgePath implements CallPath {
   private volatile LongSupplier received = () -> 0;
 
   // on the context
-  private final Receipts receipts = new Receipts();
-  private BridgeLink link; // null while there is no connection
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
   private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
-  private Welcome welcome; // null when the session is lost
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
   private long lastTickMs;
   private long lastHeardMs;
   private long lastPingMs;
-  private HoldfastException trouble; // why there is no connection
   private Throwable lastingFailure; // of the first connection: waiting for the host would not end it
   private int tried; // hosts, one after the other
   private boolean connecting;
   private long floor; // what the program had received when the session was lost or closed
   private long goodbye; // the number of its answer
   private boolean dismissed; // it came
-  private Promise<Void> closing;
   private volatile boolean closed; // written on the context
   private long ticker;
 
@@ -281,34 +283,6 @@ public final class BridgePath implements CallPath {
     }
   }
 
-  BridgeAddress address() {
-    return address;
-  }
-
-  /** Null while there is no connection. */
-  BridgeLink link() {
-    return link;
-  }
-
-  /** Why there is no connection. */
-  String trouble() {
-    return trouble.getMessage();
-  }
-
-  boolean hasSession() {
-    return welcome != null;
-  }
-
-  /** Stays true when the path is closed. */
-  boolean isClosing() {
-    return closing != null;
-  }
-
-  /** The socket has taken something. */
-  void drained() {
-    calls.sendUnsent();
-  }
-
   /** The answer of a call, as {@link PendingCalls#answered} takes it, or of the goodbye. */
   void answered(long number, Value result, HoldfastException failure, boolean confirm) {
     if (closing != null && number == goodbye) {
@@ -336,11 +310,6 @@ public final class BridgePath implements CallPath {
     } else {
       link.sendReceipt(callId);
     }
-  }
-
-  /** Everything that was written is on its way. */
-  void flushed() {
-    receipts.sent();
   }
 
   // ---------------------------------------------------------------- connections
@@ -505,7 +474,6 @@ public final class BridgePath implements CallPath {
       lastPingMs = now;
       pings.add(now);
       CallFrames.ping(link.out());
-      link.flushSoon();
     }
     calls.tick(now);
   }
@@ -568,7 +536,6 @@ public final class BridgePath implements CallPath {
   private long endSession(BridgeLink ending) {
     long number = calls.nextNumber();
     CallFrames.auth(ending.out(), number, DictValue.of("op", "close", "floor", floor));
-    ending.flushSoon();
     context.setTimer(GOODBYE_MS, late -> ending.abandon(new Unavailable("this client is closed")));
     return number;
   }

@@ -77,7 +77,7 @@ final class CallMaker {
     this.path = path;
     exceptions = new NamedExceptions(vertx);
     clientsMemory = CallMemory.ClientsMemory.of(vertx);
-    window = path.isLocal() && path.repeats() ? new CallWindow(this).closedUntil(path.opened()) : null;
+    window = path.isLocal() && path.repeats() ? new CallWindow(this, path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);

@@ -43,20 +43,14 @@ final class CallWindow {
   private boolean sending; // some thread sends those that have waited
   private boolean willSweep;
 
-  CallWindow(CallMaker calls) {
+  /** Sends nothing until {@code opened} is complete. */
+  CallWindow(CallMaker calls, Future<?> opened) {
     this.calls = calls;
     lanes.setPlaces(WIDTH, SPARE);
-  }
-
-  /** Sends nothing until the future is complete. Call this before the first call enters. */
-  CallWindow closedUntil(Future<?> opened) {
-    if (!opened.isComplete()) {
-      synchronized (this) {
-        sending = true;
-      }
+    sending = !opened.isComplete();
+    if (sending) {
       opened.onComplete(over -> sendWaiting());
     }
-    return this;
   }
 
   /** Sends the call now or later, on any thread. */

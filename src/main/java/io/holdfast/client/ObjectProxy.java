@@ -69,8 +69,9 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
         + "; pass what objects.queue(…) and the like return");
   }
 
-  Object newProxy() {
-    return proxyOf(model.declaration());
+  @SuppressWarnings("unchecked") // the caller knows the interface, from the model or from another proxy
+  <T> T newProxy() {
+    return (T) proxyOf(model.declaration());
   }
 
   ObjectProxy with(CallTerms other) {

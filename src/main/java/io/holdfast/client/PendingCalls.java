@@ -104,7 +104,7 @@ final class PendingCalls {
   }
 
   private void accept(Call call) {
-    if (path.hasSession() && !isOfThisSession(call) && mayMove(call)) {
+    if (path.welcome != null && !isOfThisSession(call) && mayMove(call)) {
       makeAgain((ClientCall) call);
       return;
     }
@@ -137,10 +137,10 @@ final class PendingCalls {
   /** Why the call is refused; null if it is accepted. */
   private HoldfastException refusal(PendingCall waiting) {
     Call call = waiting.call;
-    if (path.isClosing()) {
+    if (path.closing != null) {
       return new Unavailable("this client is closed");
     }
-    if (!path.hasSession() && !mayMove(call)) {
+    if (path.welcome == null && !mayMove(call)) {
       return notConnected(call);
     }
     if (!isOfThisSession(call)) {
@@ -154,8 +154,8 @@ final class PendingCalls {
   }
 
   private Unavailable notConnected(Call call) {
-    return new Unavailable(call + " did not run: there is no connection to " + path.address() + " ("
-        + path.trouble() + "); this client is trying again");
+    return new Unavailable(call + " did not run: there is no connection to " + path.address + " ("
+        + path.trouble.getMessage() + "); this client is trying again");
   }
 
   /** Whether a call that was not sent can go on in the next session: it does not rely on what the last one held. */
@@ -170,7 +170,7 @@ final class PendingCalls {
   // ---------------------------------------------------------------- sending
 
   private boolean canWrite() {
-    return path.link() != null && path.link().unsentBytes() <= MOST_UNSENT_BYTES;
+    return path.link != null && path.link.unsentBytes() <= MOST_UNSENT_BYTES;
   }
 
   /** Sends as many of the waiting calls as the socket and the host take. */
@@ -199,9 +199,9 @@ final class PendingCalls {
 
   /** Fails the call if it cannot be written. */
   private void send(PendingCall waiting, CallData data) {
-    BridgeLink link = path.link();
+    BridgeLink link = path.link;
     if (data.idempotencyKey() != null && !link.welcome().takesIdempotencyKeys()) {
-      String why = path.address() + " has an earlier version, which would ignore the idempotency key; upgrade the host";
+      String why = path.address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
       refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
           : new Unavailable(waiting.call + " did not run: " + why));
       return;
@@ -226,12 +226,11 @@ final class PendingCalls {
     if (waiting.cancelled) {
       CallFrames.cancel(link.out(), waiting.number);
     }
-    link.flushSoon();
   }
 
   private void repeats(PendingCall waiting, long now) {
     waiting.repeatedMs = waiting.repeatedMs == 0 ? now : waiting.repeatedMs;
-    if (path.link().welcome().isInCluster()) {
+    if (path.link.welcome().isInCluster()) {
       waiting.call.doubt();
     }
     if (waiting.call instanceof ClientCall call) {
@@ -246,9 +245,8 @@ final class PendingCalls {
     waiting.cancelled = true;
     if (!waiting.sent) {
       refuse(waiting, new Cancelled(waiting.call + " was cancelled before it was sent"));
-    } else if (path.link() != null) {
-      CallFrames.cancel(path.link().out(), waiting.number);
-      path.link().flushSoon();
+    } else if (path.link != null) {
+      CallFrames.cancel(path.link.out(), waiting.number);
     }
   }
 
@@ -269,7 +267,7 @@ final class PendingCalls {
     Call call = answered.call;
     if (failure != null) {
       call.fail(failure);
-    } else if (confirm && path.isClosing()) {
+    } else if (confirm && path.closing != null) {
       call.fail(new Unavailable(call + " had no effect: this client was closed, so its result goes back"));
     } else {
       holds = holds || result.truth() && call.mayTakeHold();
@@ -285,12 +283,12 @@ final class PendingCalls {
 
   /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
   private boolean isSentAgain(PendingCall refused) {
-    if (refused.repeatedMs == 0 || !path.link().welcome().isInCluster()
-        || path.nowMs() - refused.repeatedMs >= path.address().patienceMs()) {
+    if (refused.repeatedMs == 0 || !path.link.welcome().isInCluster()
+        || path.nowMs() - refused.repeatedMs >= path.address.patienceMs()) {
       return false;
     }
     context.setTimer(REPEAT_MS, later -> {
-      if (pending.containsKey(refused.number) && path.link() != null) {
+      if (pending.containsKey(refused.number) && path.link != null) {
         sendLate(refused);
       }
     });
@@ -316,7 +314,7 @@ final class PendingCalls {
 
   void broken() {
     failWhere(waiting -> waiting.sent && !waiting.call.caller().repeatable(), waiting -> new Unknown(
-        waiting.call + " was sent before the connection to " + path.address()
+        waiting.call + " was sent before the connection to " + path.address
             + " broke; it may have run, and cannot be repeated because it has no number"));
   }
 
@@ -324,7 +322,8 @@ final class PendingCalls {
   void sessionLost() {
     heldBefore = holds;
     failWhere(waiting -> waiting.sent || !mayMove(waiting.call), waiting -> waiting.sent
-        ? new Unknown(waiting.call + " was sent before its session was lost (" + path.trouble() + "); it may have run")
+        ? new Unknown(waiting.call + " was sent before its session was lost (" + path.trouble.getMessage()
+            + "); it may have run")
         : new Unavailable(waiting.call + " did not run: its session was lost before it was sent"));
   }
 
@@ -336,7 +335,7 @@ final class PendingCalls {
 
   /** Fails the calls that have waited for too long. */
   void tick(long now) {
-    boolean isConnected = path.link() != null;
+    boolean isConnected = path.link != null;
     failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
         && now >= waiting.call.deadlineMs() + (isConnected && waiting.sent ? GRACE_MS : 0)
         && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
@@ -344,7 +343,7 @@ final class PendingCalls {
             : unsentInTime(waiting));
     if (!lanes.waiting().isEmpty()) {
       boolean isStuck = !canWrite() || lanes.isFull(); // otherwise they only wait for the windows of their objects
-      BridgeAddress address = path.address();
+      BridgeAddress address = path.address;
       failWhere(waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
           waiting -> !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
               + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
@@ -355,7 +354,7 @@ final class PendingCalls {
   }
 
   private Timeout unsentInTime(PendingCall waiting) {
-    return new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + path.address());
+    return new Timeout("the deadline of " + waiting.call + " passed before it could be sent to " + path.address);
   }
 
   private void failWhere(Predicate<PendingCall> which, Function<PendingCall, HoldfastException> why) {

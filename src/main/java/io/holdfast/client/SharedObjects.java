@@ -131,7 +131,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     received = new ReceivedReferences(withFutures == null ? this : withFutures, withFutures != null, null);
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(HOST_MODEL, hostReference);
-    finder = (HostOperations) ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT).newProxy();
+    finder = ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT).newProxy();
     states = new StateClient(vertx, calls, host);
   }
 
@@ -332,9 +332,8 @@ public final class SharedObjects implements ProxiesWithOptions {
    * Returns a proxy for the same holder that means the present object alone. When that object is gone, calls fail with
    * {@code ObjectGone}; those of other proxies that were asked for by name go on at the next object of the name.
    */
-  @SuppressWarnings("unchecked") // newProxy implements the interface of the proxy it was made from
   public <T> T pinned(T proxy) {
-    return (T) ObjectProxy.behind(proxy).pinned().newProxy();
+    return ObjectProxy.behind(proxy).pinned().newProxy();
   }
 
   ReceivedReferences received() {
@@ -365,10 +364,9 @@ public final class SharedObjects implements ProxiesWithOptions {
    * Returns a proxy for the same object and holder whose calls have another deadline, counted from when each is made. A
    * call that has not run by then fails with {@code Timeout} and has no effect.
    */
-  @SuppressWarnings("unchecked") // as above
   public <T> T within(T proxy, Duration timeout) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    return (T) handler.with(handler.terms().withTimeout(millis(timeout))).newProxy();
+    return handler.with(handler.terms().withTimeout(millis(timeout))).newProxy();
   }
 
   /**
@@ -379,20 +377,18 @@ public final class SharedObjects implements ProxiesWithOptions {
    * @param key 1 to 255 characters, such as the id of the event that causes the call
    * @throws BadArguments if the key is empty or too long
    */
-  @SuppressWarnings("unchecked") // as above
   public <T> T idempotent(T actor, String key) {
     ObjectProxy handler = ObjectProxy.behind(actor);
-    return (T) handler.with(handler.terms().withKey(new IdempotencyKey(key))).newProxy();
+    return handler.with(handler.terms().withKey(new IdempotencyKey(key))).newProxy();
   }
 
   /**
    * Returns a proxy for the same object and holder whose waiting calls are cancelled when {@code signal} completes:
    * they fail with {@code Cancelled} and have no effect.
    */
-  @SuppressWarnings("unchecked") // as above
   public <T> T cancelledBy(T proxy, Future<?> signal) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    return (T) handler.with(handler.terms().withCancel(CancelSignal.of(signal))).newProxy();
+    return handler.with(handler.terms().withCancel(CancelSignal.of(signal))).newProxy();
   }
 
   /**
@@ -407,10 +403,9 @@ public final class SharedObjects implements ProxiesWithOptions {
     return guarded(proxy, new Guard(lock, token), null);
   }
 
-  @SuppressWarnings("unchecked") // as above
   private static <T> T guarded(T proxy, Guard guard, HoldWatch hold) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
-    return (T) handler.with(handler.terms().withGuard(guard, hold)).newProxy();
+    return handler.with(handler.terms().withGuard(guard, hold)).newProxy();
   }
 
   /**
@@ -444,7 +439,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    *
    * @return the results in the order of the calls
    */
-  @SuppressWarnings("unchecked") // as above
+  @SuppressWarnings("unchecked") // the recorder implements the interface of the proxy
   public <T> Future<List<Object>> batch(T proxy, Consumer<T> calls) {
     ObjectProxy handler = ObjectProxy.behind(proxy);
     RecordedCalls recorded = new RecordedCalls();

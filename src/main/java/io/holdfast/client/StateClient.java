@@ -109,7 +109,7 @@ final class StateClient {
 
   /** With the deadline and the signal of the actor's proxy. */
   private HostOperations host(Object actor) {
-    return (HostOperations) ObjectProxy.behind(host).with(termsOf(actor)).newProxy();
+    return ObjectProxy.behind(host).with(termsOf(actor)).newProxy();
   }
 
   private ContextInternal context() {
