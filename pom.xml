@@ -951,7 +951,7 @@
             <version>3.12.0</version>
             <configuration>
               <sourcepath>${documented.sources}</sourcepath>
-              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.demo:io.holdfast.model.*:io.holdfast.model.binding.*:io.holdfast.object.batch:io.holdfast.object.loop:io.holdfast.object.monitor:io.holdfast.object.paging:io.holdfast.object.quota:io.holdfast.object.reference:io.holdfast.object.session:io.holdfast.schema:io.holdfast.schema.*:io.holdfast.pickle:io.holdfast.server.*:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic</excludePackageNames>
+              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.client.bridge:io.holdfast.client.call:io.holdfast.client.future:io.holdfast.client.listener:io.holdfast.demo:io.holdfast.model.*:io.holdfast.model.binding.*:io.holdfast.object.batch:io.holdfast.object.loop:io.holdfast.object.monitor:io.holdfast.object.paging:io.holdfast.object.quota:io.holdfast.object.reference:io.holdfast.object.session:io.holdfast.schema:io.holdfast.schema.*:io.holdfast.pickle:io.holdfast.server.*:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

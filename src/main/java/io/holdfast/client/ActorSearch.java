@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.schemas.ReadersClasses;

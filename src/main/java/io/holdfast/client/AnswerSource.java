@@ -1,5 +1,7 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.call.CancelSignal;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CancelSignal;
 import io.vertx.core.internal.ContextInternal;
 
 /**

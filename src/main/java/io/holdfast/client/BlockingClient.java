@@ -1,6 +1,8 @@
 package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.client.call.CancelSignal;
+import io.holdfast.client.call.Reference;
 import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;

@@ -2,6 +2,10 @@ package io.holdfast.client;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.holdfast.client.bridge.BridgeDialer;
+import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.Welcome;
+import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;

@@ -1,5 +1,12 @@
 package io.holdfast.client;
 
+import io.holdfast.client.bridge.BridgeDialer;
+import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.Lookout;
+import io.holdfast.client.bridge.Receipts;
+import io.holdfast.client.bridge.Retries;
+import io.holdfast.client.bridge.Welcome;
+import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;

@@ -1,5 +1,10 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.call.ClientCall;
+import io.holdfast.client.call.TakingCall;
+import io.holdfast.client.call.Takings;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.LostHolds;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;

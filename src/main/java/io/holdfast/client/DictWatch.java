@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-import io.vertx.core.Closeable;
+import io.holdfast.client.call.CallMaker;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -9,6 +9,7 @@ import io.holdfast.types.DictListening;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

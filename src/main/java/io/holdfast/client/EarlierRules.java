@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.future.CallFutures;
 import java.util.Locale;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
@@ -11,12 +12,12 @@ public final class EarlierRules {
   }
 
   /** Whether it withdraws the calls that its program gives up. */
-  static boolean withdraws() {
+  public static boolean withdraws() {
     return !isSet("waits", "0.6", "let calls continue after a timeout") && CallFutures.EXTENSIBLE;
   }
 
   /** Whether each proxy that its program asks for equals only itself. */
-  static boolean comparesByIdentity() {
+  public static boolean comparesByIdentity() {
     return hasProxiesOf07();
   }
 

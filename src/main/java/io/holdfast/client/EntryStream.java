@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CancelSignal;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.overview.StoredEntry;

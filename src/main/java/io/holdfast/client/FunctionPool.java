@@ -1,5 +1,9 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CallWindow;
+import io.holdfast.client.call.Reference;
+import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;

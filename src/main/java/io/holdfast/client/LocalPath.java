@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;

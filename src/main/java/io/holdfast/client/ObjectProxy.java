@@ -2,6 +2,16 @@ package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.call.HoldWatch;
+import io.holdfast.client.call.LostHolds;
+import io.holdfast.client.call.PassedReferences;
+import io.holdfast.client.call.Reference;
+import io.holdfast.client.call.TakingCall;
+import io.holdfast.client.call.Takings;
+import io.holdfast.client.future.CallFutures;
+import io.holdfast.client.listener.ListenerFeeds;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.HostOperations;

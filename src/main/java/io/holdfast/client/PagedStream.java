@@ -1,5 +1,8 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CancelSignal;
+import io.holdfast.client.call.ClientCall;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;

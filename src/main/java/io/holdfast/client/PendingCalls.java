@@ -1,5 +1,9 @@
 package io.holdfast.client;
 
+import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.Welcome;
+import io.holdfast.client.call.CallLanes;
+import io.holdfast.client.call.ClientCall;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.client.call.Reference;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.RefValue;

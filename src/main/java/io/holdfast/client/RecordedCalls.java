@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.PassedReferences;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.OperationModel;

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallTerms;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.model.binding.schemas.TypedReads;

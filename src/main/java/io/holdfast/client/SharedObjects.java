@@ -1,7 +1,20 @@
 package io.holdfast.client;
 
 import io.holdfast.client.blocking.BlockingViews;
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CallMemory;
+import io.holdfast.client.call.CallRequest;
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.call.CancelSignal;
+import io.holdfast.client.call.HeldCalls;
+import io.holdfast.client.call.HoldWatch;
+import io.holdfast.client.call.PassedReferences;
+import io.holdfast.client.call.Reference;
+import io.holdfast.client.call.TakingCall;
+import io.holdfast.client.call.Takings;
 import io.holdfast.client.exceptions.NamedExceptions;
+import io.holdfast.client.future.CallFutures;
+import io.holdfast.client.listener.ListenerFeeds;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;

@@ -1,6 +1,9 @@
 package io.holdfast.client;
 
 import io.holdfast.client.TypedReader.HostsView;
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;

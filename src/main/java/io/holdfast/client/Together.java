@@ -1,5 +1,7 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallTerms;
+import io.holdfast.client.call.Reference;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;

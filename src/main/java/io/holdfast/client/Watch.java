@@ -3,6 +3,8 @@ package io.holdfast.client;
 import io.holdfast.client.WatchEvent.Changed;
 import io.holdfast.client.WatchEvent.Fact;
 import io.holdfast.client.WatchEvent.Gap;
+import io.holdfast.client.call.CallMaker;
+import io.holdfast.client.call.Reference;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;

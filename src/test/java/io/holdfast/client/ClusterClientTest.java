@@ -5,6 +5,7 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.call.CallNumbers;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;

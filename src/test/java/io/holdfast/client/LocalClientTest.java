@@ -4,6 +4,8 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.call.CancelSignal;
+import io.holdfast.client.call.LostHolds;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.host.HostOptions;

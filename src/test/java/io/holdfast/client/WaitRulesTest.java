@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.client.future.CallFuture;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.kit.Closing;

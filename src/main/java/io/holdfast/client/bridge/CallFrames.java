@@ -1,0 +1,71 @@
+package io.holdfast.client.bridge;
+
+import io.holdfast.model.CallData;
+import io.holdfast.value.DictValue;
+import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.CallFields;
+import io.holdfast.wire.FrameOutput;
+import io.holdfast.wire.Json;
+import java.security.SecureRandom;
+import java.util.Base64;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a client writes to a bridge. */
+@ApiStatus.Internal
+public final class CallFrames {
+  static final String AUTH = "holdfast.auth";
+  private static final SecureRandom RANDOM = new SecureRandom();
+  private static final String OBJECT = "holdfast.object.";
+  private static final String OBJECTS = "holdfast.objects";
+  private static final String CANCEL = "holdfast.cancel";
+  private static final byte[] PING = Json.ascii("{\"type\":\"ping\"}");
+  private static final byte[] SEND = Json.ascii("{\"type\":\"send\",\"address\":");
+  private static final byte[] REPLY = Json.ascii(",\"replyAddress\":\"");
+  private static final byte[] BODY = Json.ascii("\",\"body\":");
+  private static final byte[] CANCEL_BODY = Json.ascii(",\"body\":{\"replyAddress\":\"");
+  private static final byte[] RECEIVED =
+      Json.ascii("{\"type\":\"send\",\"address\":\"holdfast.received\",\"body\":{\"call\":");
+  private static final byte[] CANCEL_END = Json.ascii("\"}}");
+
+  private CallFrames() {
+  }
+
+  /**
+   * @throws FrameOutput.FrameTooLong when it does not fit a frame
+   * @throws io.holdfast.value.MalformedValue when an argument is nested too deep; nothing is left of it then
+   */
+  public static void call(FrameOutput out, CallData call, long number, long nowMs) {
+    String name = call.target().name();
+    out.begin().raw(SEND).text(name.isEmpty() ? OBJECTS : OBJECT + name).raw(REPLY).number(number).raw(BODY);
+    CallFields.write(out, call, nowMs);
+    out.raw('}').end();
+  }
+
+  public static void cancel(FrameOutput out, long number) {
+    out.begin().raw(SEND).text(CANCEL).raw(CANCEL_BODY).number(number).raw(CANCEL_END).end();
+  }
+
+  /** The program has the result of that call. Nobody answers. */
+  public static void received(FrameOutput out, long callId) {
+    out.begin().raw(RECEIVED).number(callId).raw('}').raw('}').end();
+  }
+
+  public static void ping(FrameOutput out) {
+    out.frame(PING, 0, PING.length);
+  }
+
+  /** A message of the handshake or the goodbye. */
+  public static void auth(FrameOutput out, long number, DictValue body) {
+    out.begin().raw(SEND).text(AUTH).raw(REPLY).number(number).raw(BODY).value(body).raw('}').end();
+  }
+
+  public static byte[] nonce() {
+    byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
+    RANDOM.nextBytes(nonce);
+    return nonce;
+  }
+
+  public static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+}

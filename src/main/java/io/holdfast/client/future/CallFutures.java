@@ -1,0 +1,39 @@
+package io.holdfast.client.future;
+
+import io.holdfast.client.SharedObjects;
+import io.vertx.core.Future;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.LoggerFactory;
+
+/** Makes the Futures that programs get: a {@link CallFuture} where Vert.x allows it, and otherwise a plain one. */
+@ApiStatus.Internal
+public final class CallFutures {
+  public static final boolean EXTENSIBLE = isExtensible();
+
+  private CallFutures() {
+  }
+
+  /** On the module path, Vert.x does not export the class of its Futures. */
+  private static boolean isExtensible() {
+    try {
+      return CallFuture.mapping(Future.succeededFuture(true), Function.<Boolean>identity()).succeeded();
+    } catch (LinkageError closed) {
+      Module own = CallFutures.class.getModule();
+      LoggerFactory.getLogger(SharedObjects.class).warn("Vert.x is on the module path, which hides timeouts from "
+          + "Holdfast: a wait that the program gives up still takes its item or lock. Start Java with --add-opens "
+          + "io.vertx.core/io.vertx.core.impl.future={}", own.isNamed() ? own.getName() : "ALL-UNNAMED");
+      return false;
+    }
+  }
+
+  /** As {@code source.map(mapper)}. */
+  public static <S, T> Future<T> map(Future<S> source, Function<? super S, T> mapper) {
+    return EXTENSIBLE ? CallFuture.mapping(source, mapper) : source.map(mapper);
+  }
+
+  /** A Future with the same outcome. */
+  public static <T> Future<T> of(Future<T> source) {
+    return EXTENSIBLE ? CallFuture.following(source) : source;
+  }
+}

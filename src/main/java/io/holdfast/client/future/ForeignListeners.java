@@ -1,0 +1,150 @@
+package io.holdfast.client.future;
+
+import io.vertx.core.CompositeFuture;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.impl.future.FutureBase;
+import io.vertx.core.impl.future.FutureImpl;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Follows a result through Futures that Vert.x has made, to see whether every wait for it has timed out.
+ *
+ * <p>That is only ever a reason to warn. The program may have kept such a Future, and nothing shows when it polls it,
+ * so the result must be delivered. A listener that is not recognised here counts as a receiver.
+ */
+@ApiStatus.Internal
+public final class ForeignListeners {
+  /** A busy program, whose calls do not wait, must not pay for its long chains. */
+  private static final int MOST_STEPS_IF_BUSY = 8;
+  private static final int MOST_STEPS = 256;
+  private static final Field LISTENER = listenerField(); // null if Vert.x does not show it
+  /** What a lambda of the Futures themselves has captured. The last field is where it passes the result. */
+  private static final ClassValue<Field[]> CAPTURED = new ClassValue<>() {
+    @Override
+    protected Field[] computeValue(Class<?> type) {
+      Class<?> host = type.getNestHost();
+      boolean isKnown = type.isHidden() && (host == Future.class || FutureBase.class.isAssignableFrom(host));
+      return !isKnown ? new Field[0]
+          : Arrays.stream(type.getDeclaredFields()).filter(Field::trySetAccessible).toArray(Field[]::new);
+    }
+  };
+
+  private final boolean hasWaited;
+  private final Runnable warn;
+  private int stepsLeft;
+  private boolean isPart; // of a CompositeFuture
+  private boolean foundTimeout;
+  private Future<?> awaited;
+
+  private ForeignListeners(boolean hasWaited, Runnable warn) {
+    this.hasWaited = hasWaited;
+    this.warn = warn;
+    stepsLeft = hasWaited ? MOST_STEPS : MOST_STEPS_IF_BUSY;
+  }
+
+  /**
+   * Must be called before the Future completes.
+   *
+   * @param hasWaited whether the call is so old that a thread which awaits it is parked by now
+   */
+  public static void check(Future<?> call, boolean hasWaited, Runnable warn) {
+    ForeignListeners walk = new ForeignListeners(hasWaited, warn);
+    if (LISTENER == null || walk.hasReceiver(call, false)) {
+      return;
+    }
+    if (walk.awaited != null) {
+      walk.warnUnlessAThreadWakes();
+    } else if (walk.foundTimeout) {
+      warn.run();
+    }
+  }
+
+  private boolean hasReceiver(Future<?> future, boolean isForeign) {
+    Object listener;
+    synchronized (future) {
+      listener = read(LISTENER, future);
+      if (listener instanceof List<?> several) {
+        listener = List.copyOf(several);
+      }
+    }
+    return listener instanceof List<?> several ? several.stream().anyMatch(each -> receives(each, future, isForeign))
+        : receives(listener, future, isForeign);
+  }
+
+  private boolean receives(Object listener, Future<?> source, boolean isForeign) {
+    if (listener == null || --stepsLeft < 0) {
+      return true;
+    } else if (listener instanceof FutureImpl<?> next) {
+      return passesOn(next, isForeign || !(next instanceof CallFuture));
+    } else if (listener instanceof CountDownLatch) {
+      awaited = source;
+      return !(isForeign && hasWaited);
+    } else if (listener instanceof CompletableFuture<?> stage) {
+      foundTimeout = true;
+      return stage instanceof CallStage || !stage.isDone();
+    } else if (listener instanceof CallFuture.PromiseWatch) {
+      return false;
+    }
+    Field[] captured = CAPTURED.get(listener.getClass());
+    return captured.length == 0 || read(captured[0], listener) != null // null is the success handler of onFailure
+        && receives(read(captured[captured.length - 1], listener), source, isForeign);
+  }
+
+  private boolean passesOn(FutureImpl<?> next, boolean isForeign) {
+    if (next instanceof CallFuture<?> own ? own.isSettled() : next.isComplete()) {
+      foundTimeout |= isForeign;
+      return false;
+    }
+    if (isPart && next instanceof Promise) { // the other parts may come too late
+      next.onFailure(why -> {
+        if (why instanceof TimeoutException) {
+          warn.run();
+        }
+      });
+    }
+    isPart |= next instanceof CompositeFuture;
+    return next.getClass().getSimpleName().equals("Eventually") || hasReceiver(next, isForeign);
+  }
+
+  /** An {@code await} leaves its latch behind, which does not tell whether a thread still waits at it. */
+  private void warnUnlessAThreadWakes() {
+    ThreadGroup all = Thread.currentThread().getThreadGroup();
+    while (all.getParent() != null) {
+      all = all.getParent();
+    }
+    Thread[] threads = new Thread[2 * all.activeCount()];
+    List<Object> latches = Arrays.stream(threads, 0, all.enumerate(threads)).map(LockSupport::getBlocker)
+        .filter(Objects::nonNull).filter(each -> each.getClass().getNestHost() == CountDownLatch.class).toList();
+    awaited.onSuccess(delivered -> {
+      if (latches.stream().noneMatch(each -> each.toString().contains("State = 0"))) {
+        warn.run();
+      }
+    });
+  }
+
+  private static Field listenerField() {
+    try {
+      Field field = FutureImpl.class.getDeclaredField("listener");
+      return field.trySetAccessible() ? field : null;
+    } catch (NoSuchFieldException renamed) {
+      return null;
+    }
+  }
+
+  private static Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException("the field was made accessible: " + field, impossible);
+    }
+  }
+}
