@@ -10,7 +10,7 @@ package io.holdfast.client;
 /*
  * For those who change this package. These notes stay out of the published Javadoc.
  *
- * A fact ends a hold of a lock that is overdue. The client measures the time too, from when it sent the last call that
- * the host answered (SessionLife, HoldWatch). So a holder learns in time that it has lost the lock, even if the network
- * is silent.
+ * Beside the API, this package has the handlers of proxies, the sources of streams, and the paths to a host: LocalPath,
+ * and BridgePath with its BridgeLink and PendingCalls. The rest is in the packages listener, call and future, each of
+ * which uses only later ones, and in bridge, which uses none of them.
  */
