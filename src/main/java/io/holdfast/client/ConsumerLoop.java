@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
 import io.holdfast.client.call.LostHolds;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
@@ -137,7 +138,7 @@ final class ConsumerLoop<V> implements QueueConsumer {
     if (stopped.future().isComplete() || why instanceof HoldfastException.Empty
         || why instanceof HoldfastException.Failed failed && failed.type().equals("ShutDown")) {
       endLane(null);
-    } else if (JobRun.isOutage(why) && options.idleMs() < 0 && !objects.isClosed()) {
+    } else if (CallMaker.isOutage(why) && options.idleMs() < 0 && !objects.isClosed()) {
       LOG.warn("the consumer of {} gets no job, and tries again: {}", queue, why.toString());
       context.setTimer(RETRY_MS, due -> lease());
     } else {

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
 import io.holdfast.client.call.LostHolds;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.types.Delivery;
@@ -51,11 +52,6 @@ final class JobRun<V> implements LeasedJob<V> {
     leasedMs = lostHolds.nowMs();
   }
 
-  static boolean isOutage(Throwable error) {
-    return error instanceof HoldfastException.Unavailable || error instanceof HoldfastException.Unknown
-        || error instanceof HoldfastException.Timeout;
-  }
-
   private static boolean isTakenAway(Throwable error) {
     return error instanceof HoldfastException.NotOwner || error instanceof HoldfastException.ObjectGone
         || error instanceof HoldfastException.NoSuchObject;
@@ -98,7 +94,7 @@ final class JobRun<V> implements LeasedJob<V> {
 
   private void extend() {
     queue.extend(id(), options.leaseMs()).onFailure(error -> {
-      if (!isOutage(error) && open.get()) {
+      if (!CallMaker.isOutage(error) && open.get()) {
         giveUp(error);
       }
     });
@@ -143,7 +139,7 @@ final class JobRun<V> implements LeasedJob<V> {
   private Future<Void> settle(Supplier<Future<?>> call) {
     if (open.getAndSet(false)) {
       call.get().<Void>mapEmpty().recover(error -> {
-        if (!isOutage(error) && !isTakenAway(error)) {
+        if (!CallMaker.isOutage(error) && !isTakenAway(error)) {
           return Future.failedFuture(error);
         }
         LOG.warn("a job of {} could not be settled, and may run again: {}", queue, error.toString());

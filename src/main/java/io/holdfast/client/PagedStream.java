@@ -5,9 +5,7 @@ import io.holdfast.client.call.CancelSignal;
 import io.holdfast.client.call.ClientCall;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
-import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.JavaValues;
@@ -298,8 +296,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
 
   /** @param hasHost whether the host has answered, or may come back */
   private void failed(Throwable why, boolean hasHost) {
-    boolean isPassing = why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout;
-    if (!isPassing || !hasHost || failures >= source.retries()) {
+    if (!CallMaker.isOutage(why) || !hasHost || failures >= source.retries()) {
       end(source.explained(why));
       return;
     }

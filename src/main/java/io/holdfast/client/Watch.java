@@ -8,7 +8,6 @@ import io.holdfast.client.call.Reference;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -305,10 +304,8 @@ public final class Watch implements ReadStream<WatchEvent> {
   }
 
   private void failed(Throwable failure) {
-    boolean passing = failure instanceof Unavailable || failure instanceof Unknown
-        || failure instanceof HoldfastException.Timeout;
     boolean isAwaited = byKey && incarnation == 0; // listen fails as a call does
-    if (!passing || isAwaited || !calls.mayReconnect()) {
+    if (!CallMaker.isOutage(failure) || isAwaited || !calls.mayReconnect()) {
       end(failure);
       return;
     }

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -489,6 +490,11 @@ public final class CallMaker {
 
   public void send(Call call) {
     path.call(call);
+  }
+
+  /** Whether a call has failed for a reason that may pass. */
+  public static boolean isOutage(Throwable failure) {
+    return failure instanceof Unavailable || failure instanceof Unknown || failure instanceof Timeout;
   }
 
   /** Whether a host that cannot be reached now may be reached later. */
