@@ -1,9 +1,9 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.HostService;

@@ -1,7 +1,7 @@
 package io.holdfast.host;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

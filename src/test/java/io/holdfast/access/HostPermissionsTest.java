@@ -3,9 +3,9 @@ package io.holdfast.access;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.host.ClassService;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.HostOperations;
-import io.holdfast.host.routing.ClassService;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.GeneratedFile;

@@ -1,6 +1,6 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.host.objects.HostedActors;
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LostObjects;
 import io.holdfast.host.objects.Moves;

@@ -1,5 +1,6 @@
 package io.holdfast.host.monitor;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -11,7 +12,6 @@ import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;

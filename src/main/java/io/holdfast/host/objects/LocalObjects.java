@@ -48,7 +48,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class LocalObjects {
   /** Of those that a journal has brought back: so many are being deployed at a time. */
   private static final int WOKEN_AT_ONCE = 64;
-  static final String SHORT_OF_MEMORY = "the host's memory is nearly full; take items out, or give the host a larger "
+  public static final String SHORT_OF_MEMORY = "the host's memory is nearly full; take items out, or give the host a larger "
       + "heap (-Xmx)";
 
   private final Vertx vertx;
@@ -97,7 +97,7 @@ public final class LocalObjects {
   }
 
   /** The quotas for an object that no user has created. */
-  Quotas accounts() {
+  public Quotas accounts() {
     return quotas;
   }
 
@@ -226,7 +226,7 @@ public final class LocalObjects {
   }
 
   /** Why there cannot be so many objects; null if there can. */
-  String refusalOfCount(int objects) {
+  public String refusalOfCount(int objects) {
     return objects <= maxObjects ? null
         : "this host has " + maxObjects + " objects, its limit; drop some or raise limits.objects";
   }

@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.outbox.MessageRelay;
 import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorTable;

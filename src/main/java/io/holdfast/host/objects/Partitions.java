@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.DiskHealth;
 import io.holdfast.journal.Journal;

@@ -75,7 +75,7 @@ public final class PauseRegistry {
   private final AtomicReference<Pauses> current = new AtomicReference<>(Pauses.NONE);
   private final Map<Integer, PauseLog> led = new ConcurrentHashMap<>(); // by partition
 
-  PauseRegistry(Directory directory, Scheduler clock, Runnable onChange) {
+  public PauseRegistry(Directory directory, Scheduler clock, Runnable onChange) {
     this.directory = directory;
     this.clock = clock;
     this.onChange = onChange;

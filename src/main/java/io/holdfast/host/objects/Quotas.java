@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The quotas of a host, and which objects count for them. Thread-safe. */
-final class Quotas {
+@ApiStatus.Internal
+public final class Quotas {
   private Map<Quota, QuotaAccount> accounts = Map.of(); // this and the rest: guarded by this
   private final Set<Integer> led = new TreeSet<>(); // the partitions whose objects count here
   private final Map<String, Report> reports = new HashMap<>(); // of other nodes
@@ -58,7 +60,7 @@ final class Quotas {
   }
 
   /** The accounts, and which names each covers among objects that no user has created. */
-  synchronized Map<QuotaAccount, Predicate<String>> byName() {
+  public synchronized Map<QuotaAccount, Predicate<String>> byName() {
     Map<QuotaAccount, Predicate<String>> all = new LinkedHashMap<>();
     accounts.forEach((quota, account) -> all.put(account, name -> quota.covers(name, null)));
     return all;

@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;

@@ -15,9 +15,11 @@ import io.holdfast.value.Value;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Finds in a call what drops, clears or ends something. Every call comes here, so most allocate nothing. */
-final class Acts {
+@ApiStatus.Internal
+public final class Acts {
   private static final Value OPERATION = Value.of("op");
 
   /** @param subject the name of the object; for an operation of the host, the client, host or actor it names */
@@ -53,7 +55,7 @@ final class Acts {
   }
 
   /** Empty unless the call has text for this parameter. */
-  static String text(Call call, int place, String name) {
+  public static String text(Call call, int place, String name) {
     return argument(call, place, name).filter(StringValue.class::isInstance).map(text -> ((StringValue) text).value())
         .findFirst().orElse("");
   }

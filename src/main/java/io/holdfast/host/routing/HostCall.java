@@ -1,12 +1,13 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Principal;
+import io.holdfast.actor.host.HostedActors;
+import io.holdfast.actor.host.StateService;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -17,6 +18,7 @@ import io.holdfast.model.PromisedCall;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A call of one of the host's own operations: who asks, what they may do, and how to pass the call to another node.
@@ -25,9 +27,10 @@ import java.util.function.Function;
  * @param session null unless a user with a session asks
  * @param alone whether only this host is asked, as other nodes do it
  */
-record HostCall(Call call, Principal user, Session session, boolean alone, Directory directory) {
+@ApiStatus.Internal
+public record HostCall(Call call, Principal user, Session session, boolean alone, Directory directory) {
   /** The operation by which clients watch an object. It shows the states of actors, too. */
-  static final String WATCH = "facts";
+  public static final String WATCH = "facts";
 
   static HostCall trusted(Directory directory, boolean alone) {
     return new HostCall(null, Principal.TRUSTED, null, alone, directory);
@@ -41,12 +44,12 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
     return call == null ? Call.NO_DEADLINE : call.deadlineMs();
   }
 
-  boolean isTrusted() {
+  public boolean isTrusted() {
     return user == Principal.TRUSTED;
   }
 
   /** Throws {@code Denied} unless the user has the right. */
-  void require(Right right, String operation, String actor) {
+  public void require(Right right, String operation, String actor) {
     switch (right) {
       case NOTHING, OWN_CHECK -> { }
       case HOST, HOST_READS -> require("", "host", operation, right == Right.HOST_READS);
@@ -62,19 +65,19 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
     }
   }
 
-  void require(String object, String type, String operation, boolean reads) {
+  public void require(String object, String type, String operation, boolean reads) {
     if (!user.may(object, type, operation, reads)) {
       throw user.denied(object, operation);
     }
   }
 
-  String watched(String actor) {
+  public String watched(String actor) {
     require(actor, HostService.typeOfActor(actor), WATCH, true);
     return actor;
   }
 
   /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
-  List<String> readable(String prefix) {
+  public List<String> readable(String prefix) {
     List<String> patterns = user.readable(StateService.typeOf(prefix), WATCH);
     if (StateService.ranges(prefix, patterns).isEmpty()) {
       throw user.denied(prefix, WATCH);
@@ -83,16 +86,16 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
   }
 
   /** Whether the user may call the operation on any actor of the type. */
-  boolean mayOnSome(String type, String operation, boolean reads) {
+  public boolean mayOnSome(String type, String operation, boolean reads) {
     return !StateService.ranges(type + "/", user.callable(type, operation, reads)).isEmpty();
   }
 
-  boolean mayWatchSome(String type) {
+  public boolean mayWatchSome(String type) {
     return mayOnSome(type, WATCH, true);
   }
 
   /** Runs the task if this host leads the actor. Otherwise its leader gets this call, perhaps twice. */
-  <T> Future<T> atLeader(HostedActors actors, String actor, Function<ActorTable, Future<T>> task) {
+  public <T> Future<T> atLeader(HostedActors actors, String actor, Function<ActorTable, Future<T>> task) {
     String type = HostService.typeOfActor(actor);
     if (!directory.decides(actor)) {
       return askOwner(actor, call.operation(), arguments());
@@ -106,7 +109,7 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
   }
 
   /** Has another node run this call, for itself alone. */
-  <T> Future<T> passTo(String node) {
+  public <T> Future<T> passTo(String node) {
     return ask(node, call.operation(), arguments());
   }
 
@@ -116,7 +119,7 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
 
   /** Has the leader of the name's partition run an operation. It must be harmless to run it twice. */
   @SuppressWarnings("unchecked") // the model knows the result's type
-  <T> Future<T> askOwner(String name, String operation, Object... arguments) {
+  public <T> Future<T> askOwner(String name, String operation, Object... arguments) {
     OperationModel model = HostService.MODEL.operation(operation);
     return alone ? Future.failedFuture(NodeLink.ELSEWHERE)
         : directory.askLeader(name, data(model, arguments)).map(result -> (T) model.resultObject(result));

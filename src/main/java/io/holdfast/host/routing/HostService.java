@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.host.NotesForClients;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations;
@@ -28,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class HostService {
-  static final TypeModel MODEL = TypeModel.of(HostOperations.class);
+  public static final TypeModel MODEL = TypeModel.of(HostOperations.class);
   private static final int LONGEST_PAGE = 1000;
 
   private record ServiceMethod(Object service, Method method) {
@@ -48,7 +49,7 @@ public final class HostService {
     }
   }
 
-  static Map<String, Method> operationsOf(Class<?> service) {
+  public static Map<String, Method> operationsOf(Class<?> service) {
     return Stream.of(service.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Needs.class))
         .collect(Collectors.toMap(method -> Names.snakeCase(method.getName()), method -> method));
   }
@@ -94,7 +95,7 @@ public final class HostService {
     });
   }
 
-  static Future<?> runIfPermitted(Object service, Method method, HostCall asked, String name, Object[] given)
+  public static Future<?> runIfPermitted(Object service, Method method, HostCall asked, String name, Object[] given)
       throws Throwable {
     Needs needs = method.getAnnotation(Needs.class);
     asked.require(needs.value(), needs.as().isEmpty() ? name : needs.as(),
@@ -109,14 +110,14 @@ public final class HostService {
     }
   }
 
-  static void requireLimit(int limit) {
+  public static void requireLimit(int limit) {
     if (limit < 1 || limit > LONGEST_PAGE) {
       throw new BadArguments("'limit' must be 1 to " + LONGEST_PAGE + ", not " + limit);
     }
   }
 
   /** @throws BadArguments if no actor can have this name */
-  static String typeOfActor(String name) {
+  public static String typeOfActor(String name) {
     if (ActorNames.type(name) == null) {
       throw new BadArguments("'" + HoldfastException.shortened(name) + "' is not the name of an actor; write TYPE/KEY");
     }

@@ -1,5 +1,6 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -7,7 +8,6 @@ import io.holdfast.host.HostOperations.Listed;
 import io.holdfast.host.HostOperations.Page;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;

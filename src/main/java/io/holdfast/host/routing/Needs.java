@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Makes a method an operation of the host, and says what a user needs to call it. The method has the name and the
@@ -13,7 +14,8 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@interface Needs {
+@ApiStatus.Internal
+public @interface Needs {
   Right value();
 
   /** The operation that the permission must name, if it is not this one. */

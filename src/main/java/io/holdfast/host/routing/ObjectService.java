@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -18,7 +19,6 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.objects.CreateOptions;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;

@@ -1,11 +1,11 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.code.KnownSchemas;
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.monitor.HostOverview;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.PauseRegistry;
 import io.holdfast.journal.format.Pauses;
 import io.holdfast.overview.ActorUse;

@@ -1,7 +1,10 @@
 package io.holdfast.host.routing;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** What an operation of the host {@link Needs}. "The actor" is the operation's first argument. */
-enum Right {
+@ApiStatus.Internal
+public enum Right {
   /** Every user may call it. */
   NOTHING,
   /** The permission for the operation on the host. */

@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Principal;
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.AskCall;
 import io.holdfast.actor.store.FactObject;
@@ -9,7 +10,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;

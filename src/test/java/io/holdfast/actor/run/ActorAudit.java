@@ -4,6 +4,7 @@ import static io.holdfast.actor.store.StoreAudit.agree;
 import static io.holdfast.actor.store.StoreAudit.field;
 
 import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.host.HostedActors;
 import io.holdfast.actor.search.HeapRows;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
@@ -14,7 +15,6 @@ import io.holdfast.actor.store.IndexRows;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.actor.store.StoreAudit;
 import io.holdfast.host.Host;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.quota.QuotaAccount;

@@ -1,9 +1,11 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.SchemaBudget;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.overview.ActorSchemas;
@@ -38,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class SchemaRegistry {
-  private static final Logger log = LoggerFactory.getLogger(SchemaRegistry.class);
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.SchemaRegistry");
   /** The levels of nesting that messages and exports may add to a schema. */
   private static final int LEVELS_AROUND = 8;
   private static final String NO_TERM = "the host is starting, or its cluster is changing its leader; try again in a "
@@ -171,7 +173,7 @@ public final class SchemaRegistry {
   }
 
   /** Gives a committed record to the classes of this host, unless they have a later one. */
-  synchronized void adopt(TypeSchemas type) {
+  public synchronized void adopt(TypeSchemas type) {
     if (type.revision() <= committed(type.name()).revision()) {
       return;
     }
@@ -192,14 +194,14 @@ public final class SchemaRegistry {
   // ---------------------------------------------------------------- at the leader, on the core's thread
 
   /** A term begins. Callable from any thread. */
-  void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
+  public void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
     SchemaBudget budget = new SchemaBudget();
     records.values().forEach(budget::put);
     led = new LedLog(ofTerm, records, budget);
   }
 
   /** The term has ended. Its journal refers to its objects, which must not stay in the heap. Thread-safe. */
-  void follow() {
+  public void follow() {
     led = null;
   }
 

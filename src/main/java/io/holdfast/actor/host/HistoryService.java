@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.history.HistoryLimits;
 import io.holdfast.actor.history.HistoryQuery;
@@ -8,7 +8,9 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.Needs;
+import io.holdfast.host.routing.Right;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.files.CommittedEntries;
 import io.holdfast.model.JavaValues;

@@ -1,6 +1,7 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.host.routing.Acts;
 import io.holdfast.model.Call;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ShownResults;
@@ -20,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides what a client that reads states or entries sees of their {@link UnsetNotes}.
@@ -27,9 +29,10 @@ import java.util.stream.Stream;
  * <p>A Python client of version 0.5 knows an unset field only by its absence, and fills in the default. So it gets no
  * unset field that has the default of its class. If the default has changed, the stored value matters more.
  */
-record NotesForClients(Call call, ActorClasses classes) {
+@ApiStatus.Internal
+public record NotesForClients(Call call, ActorClasses classes) {
 
-  Value shown(String operation, Value result) {
+  public Value shown(String operation, Value result) {
     if (!ReadService.READS.contains(operation) && !operation.equals("read_as") || call.readsNotes()) {
       return result;
     }

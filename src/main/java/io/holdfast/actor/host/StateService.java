@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.run.KeyRelease;
@@ -16,7 +16,10 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.HostService;
+import io.holdfast.host.routing.Needs;
+import io.holdfast.host.routing.Right;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -197,7 +200,7 @@ public final class StateService {
   // ---------------------------------------------------------------- searches
 
   /** @throws BadArguments unless names of actors can begin so */
-  static String typeOf(String prefix) {
+  public static String typeOf(String prefix) {
     String type = prefix.contains("/") ? ActorNames.type(prefix) : prefix;
     if (!ActorNames.TYPE.matcher(type).matches() || prefix.length() > Names.MAX_LENGTH || prefix.contains("*")) {
       throw new BadArguments("the names of no actors begin with '" + HoldfastException.shortened(prefix) + "'; write "
@@ -207,7 +210,7 @@ public final class StateService {
   }
 
   /** The names that have the prefix and match one of the patterns, as {@code SearchTerms} takes them. */
-  static List<String> ranges(String prefix, List<String> patterns) {
+  public static List<String> ranges(String prefix, List<String> patterns) {
     String wanted = prefix.contains("/") ? prefix : prefix + "/";
     TreeMap<String, Boolean> isOpen = new TreeMap<>();
     for (String pattern : patterns) {

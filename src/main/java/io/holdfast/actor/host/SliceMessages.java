@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.search.BestStates.RankedState;
 import io.holdfast.actor.search.SearchSlice;

@@ -1,11 +1,14 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.access.Permission;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.HostService;
+import io.holdfast.host.routing.Needs;
+import io.holdfast.host.routing.Right;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorDescription;

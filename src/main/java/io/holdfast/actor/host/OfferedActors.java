@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.worker.WorkerClass;
@@ -8,6 +8,9 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.LocalObject;
+import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -37,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class OfferedActors {
-  private static final Logger log = LoggerFactory.getLogger(OfferedActors.class);
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.OfferedActors");
   private static final String NAME = "holdfast.actor-types";
   private static final int MOST_TYPES = 1_000;
   private static final long LONGEST_READ_MS = 5_000;

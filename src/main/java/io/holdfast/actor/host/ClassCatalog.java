@@ -1,10 +1,11 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
 import io.holdfast.model.TypeModel;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorDescription.OperationDescription;

@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.schema.ClassSchema;

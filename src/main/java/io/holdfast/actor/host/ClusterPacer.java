@@ -1,9 +1,10 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.rate.LocalPacer;
 import io.holdfast.actor.rate.Pacer;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
 import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

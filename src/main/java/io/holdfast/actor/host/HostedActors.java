@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
@@ -18,6 +18,11 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.PauseRegistry;
+import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
@@ -145,7 +150,7 @@ public final class HostedActors {
 
   // ---------------------------------------------------------------- this host leads, or no longer does
 
-  synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
+  public synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
     logs.put(partition, ofPartition.journal());
     Pauses before = pauses.current();
     tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
@@ -155,7 +160,7 @@ public final class HostedActors {
   }
 
   /** Another host leads. */
-  synchronized Future<?> disown(int partition, HoldfastException reason) {
+  public synchronized Future<?> disown(int partition, HoldfastException reason) {
     logs.remove(partition);
     ActorTable before = tables.remove(partition);
     if (before == null) {

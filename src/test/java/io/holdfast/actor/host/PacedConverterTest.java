@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.BatchConverter;

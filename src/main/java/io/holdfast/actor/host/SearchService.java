@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.SliceSearch;
@@ -12,7 +12,6 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;

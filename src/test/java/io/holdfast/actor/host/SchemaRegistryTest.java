@@ -1,9 +1,11 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.SchemaBudget;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportReader;

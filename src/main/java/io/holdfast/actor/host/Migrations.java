@@ -1,4 +1,4 @@
-package io.holdfast.host.objects;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Directory;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.model.Call;
 import io.holdfast.wire.PeerFeature;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class Migrations {
-  private static final Logger log = LoggerFactory.getLogger(Migrations.class);
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.Migrations");
   private static final long LONGEST_QUESTION_MS = 10_000;
 
   /** Is answered with the version that the type stores. {@code to} is 0 for that of the latest class. */

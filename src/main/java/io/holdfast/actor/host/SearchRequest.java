@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.search.SearchTerms;
 import io.holdfast.overview.StateReader;

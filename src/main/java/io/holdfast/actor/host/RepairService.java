@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.error.HoldfastException;
@@ -6,8 +6,11 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.HostService;
+import io.holdfast.host.routing.Needs;
+import io.holdfast.host.routing.Right;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.ObjectVerticle;

@@ -1,4 +1,4 @@
-package io.holdfast.host.routing;
+package io.holdfast.actor.host;
 
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryRead;
@@ -6,7 +6,10 @@ import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.actor.state.StateFilter;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.HostService;
+import io.holdfast.host.routing.Needs;
+import io.holdfast.host.routing.Right;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
