@@ -2,14 +2,6 @@ package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.access.Principal;
-import io.holdfast.actor.host.ClassService;
-import io.holdfast.actor.host.HistoryService;
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.host.ReadService;
-import io.holdfast.actor.host.RepairService;
-import io.holdfast.actor.host.SearchService;
-import io.holdfast.actor.host.StateService;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.backup.BackupReports;
@@ -28,13 +20,16 @@ import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.monitor.JournalMeter;
 import io.holdfast.host.monitor.LargestObjects;
 import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.LostObjects;
 import io.holdfast.host.objects.Moves;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.Partitions;
+import io.holdfast.host.objects.PauseRegistry;
 import io.holdfast.host.objects.QuotaExchange;
 import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.ReplayHeap;
@@ -89,6 +84,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +148,8 @@ public final class Host implements Shareable {
   private final RecipeObjects recipeObjects;
   private final Moves moves; // null without a cluster
   private final LostObjects lostObjects;
-  private final HostedActors actors;
+  private final PauseRegistry pauses;
+  private final OnDemandObjects extension;
   private final Runnable stopWatchingClasses;
   private final Ledgers ledgers;
   private final Connections sessions;
@@ -214,17 +211,20 @@ public final class Host implements Shareable {
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors, this::servicesOf);
     objects.setQuotas(options.getQuotas());
     windDown = new WindDown(objects, clock, stopTime);
-    actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
+    pauses = new PauseRegistry(directory, clock);
+    extension = Extension.INSTALLED.join(
+        new Extension.Surroundings(vertx, shared, objects, directory, clock, pauses, this::router));
     metrics.gauge("holdfast.pauses", "Pauses of reminders, tasks and schedules that an operator has yet to end",
-        () -> actors.pauses().current().names().size());
+        () -> pauses.current().names().size());
     ready.future().onSuccess(host -> HostStart.warnIfApartFromVoters(vertx, options, directory));
-    Runnable warnOfMemory = HostStart.memoryWarning(options, directory, actors, ready.future());
-    stopWatchingClasses = actors.classes().whenChanged(() -> {
-      actors.classes().models().forEach(types::notePlanning);
+    Runnable warnOfMemory = HostStart.memoryWarning(options, directory, extension, ready.future());
+    stopWatchingClasses = extension.classes().whenChanged(() -> {
+      extension.classes().models().forEach(types::notePlanning);
       warnOfMemory.run();
     });
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
-    partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors, ledgers), shared, directory);
+    partitions = new Partitions(new Partitions.Shared(types, objects, standIns, extension, pauses, ledgers),
+        shared, directory);
     BackupReports archives = new BackupReports(directory, partitions, clock);
     if (journal.durable()) {
       JournalMeter ofAll = new JournalMeter();
@@ -236,26 +236,20 @@ public final class Host implements Shareable {
     }
     QuotaExchange quotas = new QuotaExchange(objects, directory);
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
-    overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
+    overview = new HostOverview(vertx, clock, options, directory, inUse, objects, extension, pauses, sessions,
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
     recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, parts);
-    service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock,
-        recipeObjects);
-    SearchService searches = new SearchService(actors, directory, clock);
-    StateService states = new StateService(actors, directory, searches);
+    service = new ObjectService(options, types, objects, extension, directory, platform::newId, standIns, overview,
+        clock, recipeObjects);
     ClusterService ofCluster = new ClusterService(directory, overview,
         new Backups(() -> directory.copy(options.getJournal()), platform::newId, clock), archives);
-    HostService operations = new HostService(service, states, ofCluster,
-        new ReadService(actors, states, searches),
-        new ClassService(actors),
-        new HistoryService(actors, directory),
-        new RepairService(actors, objects, directory),
-        new PauseService(actors, overview),
+    List<Object> services = new ArrayList<>(List.of(service, ofCluster, new PauseService(pauses, extension, overview),
         new Erasures(directory, partitions, ofCluster, clock, platform::newId),
-        new MonitorService(options, objects, directory, overview,
-            () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size()))));
-    router = new Router(objects, actors, directory, service, operations, sessions, ledgers, audit);
+        new MonitorService(options, objects, directory, overview, extension,
+            () -> metrics.stats(directory.nodeId(), sessions.size()))));
+    HostService operations = new HostService(services, services.addAll(extension.services()));
+    router = new Router(objects, extension, directory, service, operations, sessions, ledgers, audit);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
@@ -292,8 +286,8 @@ public final class Host implements Shareable {
     }
 
     @Override
-    public HostedActors actors() {
-      return actors;
+    public OnDemandObjects extension() {
+      return extension;
     }
 
     @Override
@@ -368,12 +362,9 @@ public final class Host implements Shareable {
   private void sweep(CallRates rates, QuotaExchange quotas) {
     ledgers.sweep();
     ledgers.look();
-    actors.tellFloors();
     quotas.look();
-    actors.offered().look();
-    actors.schemas().look();
-    actors.migrations().look();
-    actors.pauses().poll();
+    extension.poll();
+    pauses.poll();
     recipeObjects.poll();
     Optional.ofNullable(moves).ifPresent(Moves::poll);
     standing.poll();
@@ -405,11 +396,11 @@ public final class Host implements Shareable {
   }
 
   private int countActors() {
-    return actors.size();
+    return extension.size();
   }
 
   private Future<?> collectGarbage() {
-    return reliefs.collectGarbage(vertx, actors);
+    return reliefs.collectGarbage(vertx, extension);
   }
 
   /**
@@ -549,7 +540,7 @@ public final class Host implements Shareable {
     }
     return partitions.heap().watch(started.compose(connected -> address.open()).onSuccess(joined::tryComplete)
             .compose(open -> directory.ready()))
-        .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open())
+        .compose(reached -> extension.open())
         // The program may yet start a host in place of one that its clients have started.
         .compose(open -> VertxHost.of(vertx).ofClients().isEmpty() ? recipeObjects.open() : Future.succeededFuture())
         .map(this);
@@ -815,19 +806,19 @@ public final class Host implements Shareable {
   /** The types of actors whose classes are deployed here, by name. */
   @ApiStatus.Internal
   public List<TypeModel> actorTypes() {
-    return actors.classes().models();
+    return extension.classes().models();
   }
 
   /** The actors that run here, by type: those of the partitions that this host leads. */
   public List<ActorUse> actors() {
-    return actors.use();
+    return extension.use();
   }
 
   /** What an object of that type can do. If it lives here, its own class says it. Empty if that is not known. */
   @ApiStatus.Internal
   public Optional<TypeModel> operationsOf(String object, String type) {
     ObjectVerticle running = objects.running(object);
-    TypeModel ofActor = type.equals(ActorNames.type(object)) ? actors.classes().model(type)
+    TypeModel ofActor = type.equals(ActorNames.type(object)) ? extension.classes().model(type)
         : service.modelOfRecipe(object);
     return Optional.ofNullable(running != null ? running.runtime().type().model()
         : ofActor != null ? ofActor : service.model(type));
@@ -836,21 +827,20 @@ public final class Host implements Shareable {
   /** Returns the schema of the class that runs the actor of this name. Empty for any other object. */
   @ApiStatus.Internal
   public Optional<ClassSchema> schemaOf(String object) {
-    return Optional.ofNullable(ActorNames.type(object)).flatMap(actors.classes()::runningSchema);
+    return Optional.ofNullable(ActorNames.type(object)).flatMap(extension.classes()::runningSchema);
   }
 
   /** The latest known schema of this version of an actor's class. */
   @ApiStatus.Internal
   public Optional<ClassSchema> schemaOf(String actor, long version) {
-    return actors.classes().schemas().of(ActorNames.type(actor)).stream().filter(each -> each.version() == version)
+    return extension.classes().schemasOf(ActorNames.type(actor)).stream().filter(each -> each.version() == version)
         .reduce((earlier, later) -> later);
   }
 
   /** Shows the operator a warning about the class of this actor, if this host has one. */
   @ApiStatus.Internal
   public void warnOf(String object, String sentence) {
-    Optional.ofNullable(ActorNames.type(object)).map(actors.classes()::find)
-        .ifPresent(its -> its.warnings().add(sentence));
+    Optional.ofNullable(ActorNames.type(object)).ifPresent(type -> extension.classes().warn(type, sentence));
   }
 
   /**
@@ -888,7 +878,7 @@ public final class Host implements Shareable {
     options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
         .setQueuedCalls(limits.getLimits().getQueuedCalls()).setIdempotencyMs(limits.getLimits().getIdempotencyMs());
     objects.setQuotas(limits.getQuotas());
-    actors.tables().forEach(ActorTable::recount);
+    extension.recount();
     objects.setMaxObjects(limits.getMaxObjects());
     sessions.setLimits(limits.getMaxSessions(), limits.getLongestLeaseMs());
   }
@@ -975,7 +965,7 @@ public final class Host implements Shareable {
     Map<String, Set<String>> references = new ConcurrentHashMap<>();
     return Future.join(objects.running().stream().map(object -> object.references()
         .onSuccess(names -> references.put(object.runtime().name(), names)).otherwiseEmpty()).toList())
-        .compose(ofObjects -> actors.onEach(table -> table.references(references)))
+        .compose(ofObjects -> extension.references(references))
         .map(references);
   }
 
@@ -1034,7 +1024,7 @@ public final class Host implements Shareable {
   }
 
   private CallingObject client(ObjectVerticle object) {
-    return new CallingObject(object, router, sessions, references);
+    return new CallingObject(object, router, sessions, references, pauses);
   }
 
   private Future<Void> dropped(ObjectVerticle verticle) {
@@ -1068,7 +1058,7 @@ public final class Host implements Shareable {
    */
   public Future<Void> finishTasks(Duration grace) {
     return router.isClosed() || grace.toMillis() <= 0 ? Future.succeededFuture()
-        : clock.atMost(grace.toMillis(), actors.onEach(table -> table.outboxes.finishTasks()));
+        : clock.atMost(grace.toMillis(), extension.finishTasks());
   }
 
   /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */
@@ -1119,11 +1109,11 @@ public final class Host implements Shareable {
         .run(ledgers::sweep) // the journal learns what clients have confirmed since the last one
         .await(this::handOverInTime)
         .await(address::drain)
-        .await(() -> moves == null ? Future.succeededFuture() : clock.ask(() -> moves.leave(actors.size())))
+        .await(() -> moves == null ? Future.succeededFuture() : clock.ask(() -> moves.leave(extension.size())))
         .await(this::comeToRest)
         .run(router::close)
         .await(address::close)
-        .await(() -> actors.end(reason))
+        .await(() -> extension.end(reason))
         .await(() -> objects.end(reason))
         .await(journal::close)
         .await(directory::close)

@@ -1,10 +1,10 @@
 package io.holdfast.host;
 
-import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.KnownTypes;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.journal.DiskJournal;
@@ -108,12 +108,13 @@ final class HostStart {
    * Gives a check that warns once if actors live in memory although nobody has asked for that. A node without a journal
    * in a cluster of voters does not warn, because the voters run the actors.
    */
-  static Runnable memoryWarning(HostOptions options, Directory directory, HostedActors actors, Future<?> started) {
+  static Runnable memoryWarning(HostOptions options, Directory directory, OnDemandObjects extension,
+      Future<?> started) {
     AtomicBoolean isSettled = new AtomicBoolean();
     Runnable check = () -> {
       if (started.succeeded() && !options.isCallsOnly() && !options.hasChosenJournal()
           && (directory.isAlone() || directory.spreadsObjects())
-          && !actors.classes().models().isEmpty() && !isSettled.getAndSet(true)) {
+          && !extension.classes().models().isEmpty() && !isSettled.getAndSet(true)) {
         log.warn("this host runs actors without a journal, so their states are lost when it stops. To keep them, "
             + "deploy a HostVerticle first (see docs/verticles.md). If memory is what you want, say so with the "
             + "setting inMemory, or with HostOptions.setJournal(new MemoryJournal())");

@@ -1,7 +1,6 @@
 package io.holdfast.host;
 
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.run.ActorTable;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,8 +23,8 @@ final class MemoryRelief {
     return () -> reliefs.remove(relief);
   }
 
-  Future<?> collectGarbage(Vertx vertx, HostedActors actors) {
-    Future<?> unloaded = actors.onEach(ActorTable::unloadAll);
+  Future<?> collectGarbage(Vertx vertx, OnDemandObjects extension) {
+    Future<?> unloaded = extension.unloadAll();
     Future<?> relieved = Future.join(unloaded, relieve(false));
     return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> OwnThreads.HOST.run(vertx, () -> {
       System.gc();

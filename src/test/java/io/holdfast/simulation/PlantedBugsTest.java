@@ -121,7 +121,7 @@ public final class PlantedBugsTest {
     FORGETS_REMINDERS_IN_A_SNAPSHOT(REMINDERS, "actor.store.ActorData",
         "List.of() : «reminders.values()»", "List.of()", "the audit"),
     FORGETS_A_PAUSE_AT_A_RESTART(PAUSES, "host.objects.Partition",
-        "actors.pauses().adopt(pauses);", "", "during a pause"),
+        "pauses.adopt(read);", "", "during a pause"),
     SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "actor.search.MergedSearch",
         "Optional.of(partitions.peek() + \":\")", "Optional.empty()", "a search has found"),
     COMPARES_CENTS_WITH_EUROS(SEARCHES, "actor.state.StateFilter",

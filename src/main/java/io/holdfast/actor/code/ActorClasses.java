@@ -1,6 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.OnDemandTypes;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.ObjectType;
@@ -33,7 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
  * come first. Thread-safe.
  */
 @ApiStatus.Internal
-public final class ActorClasses implements Shareable {
+public final class ActorClasses implements OnDemandTypes, Shareable {
   private static final String SHARED_MAP = "io.holdfast.actors";
 
   private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
@@ -146,11 +147,7 @@ public final class ActorClasses implements Shareable {
     listeners.forEach(Runnable::run);
   }
 
-  /**
-   * Runs the listener now, and after each deployment and undeployment.
-   *
-   * @return run it to end that
-   */
+  @Override
   public synchronized Runnable whenChanged(Runnable listener) {
     listeners.add(listener);
     listener.run();
@@ -170,7 +167,18 @@ public final class ActorClasses implements Shareable {
     return schemas;
   }
 
+  @Override
+  public List<ClassSchema> schemasOf(String type) {
+    return schemas.of(type);
+  }
+
+  @Override
+  public void warn(String type, String sentence) {
+    Optional.ofNullable(find(type)).ifPresent(its -> its.warnings().add(sentence));
+  }
+
   /** The schema of the class of this type, or of the tasks of this name. */
+  @Override
   public Optional<ClassSchema> runningSchema(String name) {
     return Optional.ofNullable(find(name)).flatMap(ActorClass::schema)
         .or(() -> Optional.ofNullable(tasks(name)).flatMap(TaskCode::schema));
@@ -181,7 +189,7 @@ public final class ActorClasses implements Shareable {
     return Optional.ofNullable(find(type)).flatMap(ActorClass::schema).map(ClassSchema::version).orElse(0L);
   }
 
-  /** The version to which later classes of this type downgrade all that they store; 0 for none. */
+  @Override
   public long storedVersion(String type) {
     return storedVersions.getOrDefault(type, 0L);
   }
@@ -248,19 +256,19 @@ public final class ActorClasses implements Shareable {
     return tasks.values().stream().map(TaskCode::problem).filter(Objects::nonNull).toList();
   }
 
-  /** The operations of a type; null if no class of it is deployed. */
+  @Override
   public TypeModel model(String type) {
     ActorClass found = find(type);
     return found == null ? null : found.type().model();
   }
 
-  /** The operations of all types, sorted by type. */
+  @Override
   public List<TypeModel> models() {
     return byType.values().stream().map(one -> one.type().model()).sorted(Comparator.comparing(TypeModel::name))
         .toList();
   }
 
-  /** The classes that run in this JVM, by type. */
+  @Override
   public Map<String, ClassRevision> deployed() {
     return byType.values().stream().filter(one -> one.revision().isPresent())
         .collect(Collectors.toMap(ActorClass::name, one -> one.revision().orElseThrow()));

@@ -89,6 +89,6 @@ public interface ActorHost {
    */
   void deliver(Call message, boolean onlyHere);
 
-  /** Calls an object that is no actor. Fails with {@code AskCall.changes} unless the operation only reads. */
+  /** Calls an object that is no actor. Fails with {@code Routes.refusalOfRead} unless the operation only reads. */
   Future<Value> read(CallData question);
 }

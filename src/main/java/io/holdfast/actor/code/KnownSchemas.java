@@ -1,5 +1,6 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.host.objects.SchemaBudget;
 import io.holdfast.schema.ClassSchema;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class KnownSchemas {
   /** For each name. Beyond that, the earliest is forgotten. */
-  public static final int MOST = 16;
+  public static final int MOST = SchemaBudget.MOST_OF_TYPE;
 
   private final Map<String, List<ClassSchema>> byName = new ConcurrentHashMap<>();
   private final Map<String, List<ClassSchema>> remembered = new HashMap<>(); // this and the next: guarded by this

@@ -29,7 +29,7 @@ public record ClassService(HostedActors actors) {
 
   @Needs(Right.OWN_CHECK)
   Future<ActorSchemas> actorSchemas(HostCall asked, String type) {
-    if (!asked.mayWatchSome(type)) {
+    if (!StateService.mayWatchSome(asked, type)) {
       asked.require(Right.HOST_READS, "actor_schemas", null);
     }
     return actors.schemas().of(type);
@@ -42,16 +42,16 @@ public record ClassService(HostedActors actors) {
   }
 
   private static Stream<ActorDescription> shown(HostCall asked, ActorDescription whole) {
-    boolean watches = asked.mayWatchSome(whole.type());
-    boolean callsAll = asked.mayOnSome(whole.type(), Permission.OWN, false);
-    ActorDescription part = whole.only(each -> callsAll || asked.mayOnSome(whole.type(), each.name(), each.reads()),
-        watches);
+    boolean watches = StateService.mayWatchSome(asked, whole.type());
+    boolean callsAll = StateService.mayOnSome(asked, whole.type(), Permission.OWN, false);
+    ActorDescription part = whole.only(
+        each -> callsAll || StateService.mayOnSome(asked, whole.type(), each.name(), each.reads()), watches);
     return watches || !part.operations().isEmpty() ? Stream.of(part) : Stream.empty();
   }
 
   @Needs(Right.WATCH)
   Future<Void> requireReading(HostCall asked, String actor, String operation) {
-    return asked.atLeader(actors, actor, table -> {
+    return actors.atLeader(asked, actor, table -> {
       String type = ActorNames.type(actor);
       TypeModel model = actors.classes().model(type);
       if (model == null) {

@@ -6,52 +6,61 @@ import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.BatchConverter;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.outbox.MessageRelay;
+import io.holdfast.actor.outbox.PausedTasks;
 import io.holdfast.actor.rate.Pacer;
+import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.WrongType;
-import io.holdfast.host.HostOperations.Created;
-import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.PauseRegistry;
+import io.holdfast.host.objects.ReplayedTable;
 import io.holdfast.host.objects.Routes;
+import io.holdfast.host.routing.HostCall;
+import io.holdfast.host.routing.HostService;
 import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Pauses;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Names;
+import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.PoolHost;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorWait;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.StateReader;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -64,12 +73,13 @@ import org.jetbrains.annotations.ApiStatus;
  * object that is no actor and has a name already keeps it. Thread-safe.
  */
 @ApiStatus.Internal
-public final class HostedActors {
+public final class HostedActors implements OnDemandObjects {
   private final ActorClasses classes;
   private final List<Loop> loops;
-  private final ObjectVerticle.ObjectServices services;
   private final LocalObjects objects;
   private final Directory directory;
+  private final Scheduler clock;
+  private final PoolHost poolHost;
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final Map<Integer, Journal> logs = new ConcurrentHashMap<>(); // likewise
   private final OfferedActors offered;
@@ -81,76 +91,103 @@ public final class HostedActors {
   private final Pacer pacer;
   private final Supplier<Routes> router;
 
-  public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
-      Scheduler clock, Supplier<Routes> router) {
-    this.router = router;
-    classes = ActorClasses.of(vertx);
-    loops = Loop.allOf(vertx, services.time());
-    this.services = services;
-    this.objects = objects;
-    this.directory = directory;
+  HostedActors(Extension.Surroundings host) {
+    router = host.router();
+    classes = ActorClasses.of(host.vertx());
+    loops = Loop.allOf(host.vertx(), host.services().time());
+    objects = host.objects();
+    directory = host.directory();
+    clock = host.clock();
     schemas = new SchemaRegistry(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
-    pauses = new PauseRegistry(directory, clock, this::pausesChanged);
+    pauses = host.pauses();
+    pauses.whenChanged(this::pausesChanged);
     converter = new PacedConverter(new ClusterConverter(classes, directory, clock, this::route), clock,
         () -> tables.isEmpty() ? clock.nowMs() : tables().stream().mapToInt(ActorTable::calls).sum());
-    offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
+    offered = new OfferedActors(classes, schemas, objects, directory, clock, this::route);
     catalog = new ClassCatalog(classes, offered, directory, clock);
     pacer = new ClusterPacer(directory, clock);
+    poolHost = new OfPool();
   }
 
-  public SchemaRegistry schemas() {
+  SchemaRegistry schemas() {
     return schemas;
   }
 
-  public ClassCatalog catalog() {
+  ClassCatalog catalog() {
     return catalog;
-  }
-
-  public PauseRegistry pauses() {
-    return pauses;
   }
 
   private void pausesChanged() {
     tables().forEach(ActorTable::pausesChanged);
   }
 
-  public Migrations migrations() {
+  Migrations migrations() {
     return migrations;
   }
 
   /** Completes when this host knows the class of the type, if there is one. The reader may be null. */
-  public Future<ReaderVersions> versionsFor(String type, StateReader reader) {
+  Future<ReaderVersions> versionsFor(String type, StateReader reader) {
     return Future.<Void>future(known -> offered.whenKnown(type, known::complete))
         .map(known -> new ReaderVersions(type, reader, classes, converter));
   }
 
   /** Has some running class convert the values, in memory. */
-  public Future<List<ConvertedValue>> convert(ValueBatch batch) {
+  Future<List<ConvertedValue>> convert(ValueBatch batch) {
     return versionsFor(batch.type(), null).compose(known -> converter.convert(batch));
   }
 
-  public OfferedActors offered() {
-    return offered;
-  }
-
-  /** Runs a call in the table of its name. */
-  public void call(ActorTable table, Call call) {
-    offered.whenKnown(ActorNames.type(call.target().name()), () -> table.call(call));
+  @Override
+  public boolean call(Call call) {
+    String name = call.target().name();
+    ActorTable table = tableOf(name);
+    if (table == null) {
+      NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? unknownType(name) : null;
+      if (unknown != null) {
+        objects.whenGone(name).onComplete(gone ->
+            call.fail(gone.succeeded() ? unknown : Missing.of(call.target(), gone.cause())));
+      }
+      return unknown != null;
+    } else if (!directory.tryTake(call)) {
+      return false;
+    } else if (!refusesAsStale(call)) {
+      table.sessions().admit(call, () -> offered.whenKnown(ActorNames.type(name), () -> table.call(call)));
+    }
+    return true;
   }
 
   /** Sends a call to its actor, at whichever host that runs. */
-  public void route(Call call) {
+  void route(Call call) {
     router.get().call(call);
   }
 
+  @Override
   public ActorClasses classes() {
     return classes;
   }
 
   // ---------------------------------------------------------------- this host leads, or no longer does
 
-  public synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
+  @Override
+  public void replaysInto(ReplayedTable table) {
+    ((ReplayedActors) table).file.indexes.follow(classes::whenSchemasChange);
+  }
+
+  @Override
+  public void adopt(TypeSchemas read) {
+    schemas.adopt(read);
+  }
+
+  @Override
+  public void own(int partition, ObjectVerticle.ObjectServices services, ReplayedTable replayed,
+      Map<String, TypeSchemas> ofLog) {
+    if (partition == 0) {
+      schemas.lead(services.journal().current(), ofLog);
+    }
+    addTable(partition, services, (ReplayedActors) replayed);
+  }
+
+  private synchronized void addTable(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
     logs.put(partition, ofPartition.journal());
     Pauses before = pauses.current();
     tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
@@ -159,8 +196,16 @@ public final class HostedActors {
     }
   }
 
-  /** Another host leads. */
-  public synchronized Future<?> disown(int partition, HoldfastException reason) {
+  @Override
+  public Future<?> disown(int partition, HoldfastException reason) {
+    Future<?> ended = removeTable(partition, reason);
+    if (partition == 0) {
+      schemas.follow();
+    }
+    return ended;
+  }
+
+  private synchronized Future<?> removeTable(int partition, HoldfastException reason) {
     logs.remove(partition);
     ActorTable before = tables.remove(partition);
     if (before == null) {
@@ -172,6 +217,7 @@ public final class HostedActors {
   }
 
   /** The host stops. The tables stay, so that a snapshot that is being made fails. */
+  @Override
   public Future<?> end(HoldfastException reason) {
     return onEach(table -> table.close(reason)).onComplete(closed -> {
       schemas.close();
@@ -179,8 +225,21 @@ public final class HostedActors {
     });
   }
 
-  /** Tells other partitions which answers to the messages of these actors they may forget. Call it every second. */
-  public void tellFloors() {
+  @Override
+  public Future<?> open() {
+    return offered.look().compose(read -> schemas.open());
+  }
+
+  @Override
+  public void poll() {
+    tellFloors();
+    offered.look();
+    schemas.look();
+    migrations.look();
+  }
+
+  /** Tells other partitions which answers to the messages of these actors they may forget. */
+  private void tellFloors() {
     tables.forEach((partition, table) -> {
       if (directory.partitions() > 1 && directory.leads(partition)) {
         table.floorsOfMessages().forEach((target, floor) ->
@@ -189,13 +248,13 @@ public final class HostedActors {
     });
   }
 
-  /** Empty unless this host leads that partition. */
+  @Override
   public Optional<ActorTable> tableOf(int partition) {
     return Optional.ofNullable(tables.get(partition));
   }
 
   /** The log of a partition; empty unless this host leads it. */
-  public Optional<Journal> logOf(int partition) {
+  Optional<Journal> logOf(int partition) {
     return Optional.ofNullable(logs.get(partition));
   }
 
@@ -208,6 +267,7 @@ public final class HostedActors {
     return Future.join(tables().stream().<Future<?>>map(task).toList());
   }
 
+  @Override
   public int size() {
     int size = 0;
     for (ActorTable table : tables()) {
@@ -216,68 +276,121 @@ public final class HostedActors {
     return size;
   }
 
-  /** The actors that run here, by type. */
+  @Override
   public List<ActorUse> use() {
     return ActorUse.merge(tables().stream().flatMap(table -> table.use().stream()));
   }
 
-  /** The statistics with actors among the objects. A meter does not count them: most are never loaded. */
-  public Stats countedIn(Stats stats) {
-    Map<Value, Value> byType = new LinkedHashMap<>(stats.objects().entries());
-    use().stream().filter(use -> use.actors() > 0)
-        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors())));
-    return new Stats(stats.node(), stats.uptimeMs(), new DictValue(byType), stats.sessions(), stats.entrances(),
-        stats.operations());
+  @Override
+  public Stream<String> problems() {
+    return tables().stream().flatMap(table -> table.problems().stream());
   }
 
-  /** A sentence for each type whose objects this host cannot run, for want of the right class. */
-  public List<String> problems() {
-    return Stream.concat(services.unfit().sentences().values().stream(),
-        tables().stream().flatMap(table -> table.problems().stream())).distinct().toList();
+  @Override
+  public Stream<Stuck> findings() {
+    return tables().stream().flatMap(ActorTable::oldExceptions);
+  }
+
+  @Override
+  public List<ActorWait> waits() {
+    return tables().stream().flatMap(ActorTable::waits).toList();
+  }
+
+  @Override
+  public void recount() {
+    tables().forEach(ActorTable::recount);
+  }
+
+  @Override
+  public Future<?> unloadAll() {
+    return onEach(ActorTable::unloadAll);
+  }
+
+  @Override
+  public Future<?> references(Map<String, Set<String>> byActor) {
+    return onEach(table -> table.references(byActor));
+  }
+
+  @Override
+  public Future<?> finishTasks() {
+    return onEach(table -> table.outboxes.finishTasks());
+  }
+
+  // ---------------------------------------------------------------- the host's own operations
+
+  @Override
+  public List<Object> services() {
+    SearchService searches = new SearchService(this, directory, clock);
+    StateService states = new StateService(this, directory, searches);
+    return List.of(states, new ReadService(this, states, searches), new ClassService(this),
+        new HistoryService(this, directory), new RepairService(this, directory));
+  }
+
+  /** Runs the task if this host leads the actor. Otherwise its leader gets the call, perhaps twice. */
+  <T> Future<T> atLeader(HostCall asked, String actor, Function<ActorTable, Future<T>> task) {
+    HostService.typeOfActor(actor);
+    return directory.decides(actor) ? task.apply(requireTable(actor)) : asked.passToOwner(actor);
+  }
+
+  private ActorTable requireTable(String actor) {
+    String type = HostService.typeOfActor(actor);
+    ActorTable table = tableOf(actor);
+    if (table == null) {
+      throw new NoSuchObject("'" + HoldfastException.shortened(actor) + "' is no actor: " + classes.missing(type));
+    }
+    return table;
+  }
+
+  @Override
+  public Future<Optional<String>> abort(String name) {
+    return new ActorRepair(requireTable(name)).abort(name);
+  }
+
+  @Override
+  public Future<Set<String>> pausable(String wanted) {
+    Set<String> known = pausable();
+    return known.contains(wanted) ? Future.succeededFuture(known) : schemas.refresh().map(fetched -> pausable());
+  }
+
+  /** The cluster remembers schemas, so a name is also known while its code is not deployed. */
+  private Set<String> pausable() {
+    Set<String> names = new HashSet<>(classes.namesOfTasks());
+    classes.models().forEach(model -> names.add(model.name() + "/"));
+    for (ActorUse type : use()) {
+      names.add(type.type() + "/");
+      type.tasks().forEach(tasks -> names.add(tasks.name()));
+    }
+    for (String owner : classes.schemas().names()) {
+      for (ClassSchema version : classes.schemasOf(owner)) {
+        boolean isInterfaceOfTasks = version.operations().isEmpty() && !version.tasks().isEmpty();
+        names.add(isInterfaceOfTasks ? owner : owner + "/");
+        version.tasks().keySet().forEach(task -> names.add(owner + "." + task));
+      }
+    }
+    return names;
+  }
+
+  @Override
+  public Optional<PoolHost> poolHost() {
+    return Optional.of(poolHost);
   }
 
   // ---------------------------------------------------------------- names
 
-  /** The table that runs the calls of this name; null if it is no actor's, or this host does not lead. */
+  @Override
   public ActorTable tableOf(String name) {
     ActorTable now = directory.isSettled(name) ? tables.get(directory.layout().partitionOf(name)) : null;
     return now != null && now.covers(name) && (directory.placeOf(name).isEmpty() || now.has(name)) ? now : null;
   }
 
-  /** Whether a new object cannot have this name. */
+  @Override
   public boolean reserves(String name) {
     String type = ActorNames.type(name);
     return type != null && classes.model(type) != null || directory.layout().spreadsActor(name)
         || tableOf(name) != null;
   }
 
-  /**
-   * The actor of a name that a table covers. It has no incarnation: a reference to an actor means its name.
-   *
-   * @throws BadArguments if no key has this name
-   */
-  public static Created found(String name) {
-    ActorNames.key(name);
-    return new Created(name, ActorNames.type(name), CallTarget.ANY, false);
-  }
-
-  /** The answer to {@code create} with a name that is {@link #reserves reserved}, or with a type of actors. */
-  public static Created created(String type, Optional<String> name, DictValue options) {
-    if (name.isEmpty() || !type.equals(ActorNames.type(name.get()))) {
-      throw new BadArguments(type + " is a type of actors, whose names are " + type + "/KEY; call such a name");
-    } else if (!options.entries().isEmpty()) {
-      throw new BadArguments("'" + name.get() + "' is an actor, and takes no options; leave them out");
-    }
-    return found(name.get());
-  }
-
-  public static WrongType isReserved(String name) {
-    String type = ActorNames.type(name);
-    return new WrongType("the names that begin with " + type + "/ are those of the actors of the type " + type
-        + "; use another name than '" + name + "'");
-  }
-
-  /** The error for a name that no object has, if it may be meant as an actor's; else null. */
+  @Override
   public NoSuchObject unknownType(String name) {
     String type = Names.isAnonymous(name) ? null : ActorNames.type(name);
     return type == null || !directory.isUnused(name) ? null
@@ -286,17 +399,67 @@ public final class HostedActors {
                 + classes.missing(type)));
   }
 
+  /** The present leader sends the message itself, or has done so. */
+  @Override
+  public boolean refusesAsStale(Call call) {
+    boolean isStale = isStale(call);
+    if (isStale) {
+      call.fail(new Unavailable(call + " did not run: it is a message that an earlier leader has sent"));
+    }
+    return isStale;
+  }
+
   /**
    * Whether the call is a message of an actor that an earlier leader has sent, or that was sent before the partition of
    * its target was known.
    */
-  public boolean isStale(Call call) {
+  private boolean isStale(Call call) {
     if (!(call.sender() instanceof Sender.Outbox)) {
       return false;
     }
     int partition = directory.layout().partitionOf(call.target().name());
     return call.sender() instanceof Sender.OtherOutbox other ? other.partition() == partition
         : tableOf(partition).filter(table -> table.hasSent(call)).isEmpty();
+  }
+
+  /** The host, as the pool sees it. */
+  private final class OfPool implements PoolHost {
+    @Override
+    public boolean pausesTask(String type, String function) {
+      return PausedTasks.include(type, function, pauses.current(), classes.schemas());
+    }
+
+    @Override
+    public Future<Value> read(CallData question) {
+      return router.get().read(question);
+    }
+
+    @Override
+    public Future<Value> callActor(CallData data) {
+      PromisedCall call = new PromisedCall(data);
+      route(call);
+      return call.answer();
+    }
+
+    @Override
+    public Value schemas(String type) {
+      return Value.list(schemas.known(type));
+    }
+
+    @Override
+    public Future<Void> publish(DictValue types) {
+      return offered.publish(types);
+    }
+
+    @Override
+    public boolean isRollingBack(String type) {
+      return classes.storedVersion(type) > 0;
+    }
+
+    @Override
+    public Future<?> admitWorker(String type, Long fingerprint) {
+      return migrations.admit(type, fingerprint);
+    }
   }
 
   /** The host, as the actors of one partition see it. */

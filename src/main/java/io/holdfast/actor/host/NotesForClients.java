@@ -21,7 +21,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides what a client that reads states or entries sees of their {@link UnsetNotes}.
@@ -29,10 +28,9 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>A Python client of version 0.5 knows an unset field only by its absence, and fills in the default. So it gets no
  * unset field that has the default of its class. If the default has changed, the stored value matters more.
  */
-@ApiStatus.Internal
-public record NotesForClients(Call call, ActorClasses classes) {
+record NotesForClients(Call call, ActorClasses classes) {
 
-  public Value shown(String operation, Value result) {
+  Value shown(String operation, Value result) {
     if (!ReadService.READS.contains(operation) && !operation.equals("read_as") || call.readsNotes()) {
       return result;
     }

@@ -1,5 +1,7 @@
 package io.holdfast.actor.host;
 
+import static io.holdfast.actor.host.StateService.readable;
+
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryRead;
 import io.holdfast.actor.state.StateCalls.StateRead;
@@ -11,6 +13,7 @@ import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.Needs;
 import io.holdfast.host.routing.Right;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
@@ -39,7 +42,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record ReadService(HostedActors actors, StateService states, SearchService searches, StateReader reader,
-    boolean follows) {
+    boolean follows) implements HostService.ResultFilter {
   /** The operations that {@code read_as} runs. */
   static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries", "search_states",
       "total_states");
@@ -50,6 +53,11 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
 
   public ReadService(HostedActors actors, StateService states, SearchService searches) {
     this(actors, states, searches, null, false);
+  }
+
+  @Override
+  public Value shown(Call call, String operation, Value result) {
+    return new NotesForClients(call, actors.classes()).shown(operation, result);
   }
 
   @Needs(Right.WATCH)
@@ -69,21 +77,21 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
 
   @Needs(Right.OWN_CHECK)
   Future<Value> actorStates(HostCall asked, String prefix, List<Value> where, String after, int limit) {
-    return page(new SearchRequest(prefix, asked.readable(prefix), where, List.of(), List.of(), after, limit,
+    return page(new SearchRequest(prefix, readable(asked, prefix), where, List.of(), List.of(), after, limit,
         fixedReader(prefix, true)), searches::unsorted);
   }
 
   @Needs(Right.OWN_CHECK)
   Future<Value> searchStates(HostCall asked, String prefix, List<Value> where, List<String> orderBy, String after,
       int limit) {
-    return page(new SearchRequest(prefix, asked.readable(prefix), where, orderBy, List.of(), after, limit,
+    return page(new SearchRequest(prefix, readable(asked, prefix), where, orderBy, List.of(), after, limit,
         fixedReader(prefix, false)), request -> searches.page(asked.call(), request));
   }
 
   @Needs(Right.OWN_CHECK)
   Future<StateTotals> totalStates(HostCall asked, String prefix, List<Value> where, List<String> sum) {
     return searches.totals(asked.call(),
-        new SearchRequest(prefix, asked.readable(prefix), where, List.of(), sum, "", 0, fixedReader(prefix, false)));
+        new SearchRequest(prefix, readable(asked, prefix), where, List.of(), sum, "", 0, fixedReader(prefix, false)));
   }
 
   /** The operation checks its own permission. */
@@ -103,7 +111,7 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
   @Needs(Right.OWN_CHECK)
   Future<List<Boolean>> matchingStates(HostCall asked, StateReader as, String type, List<Value> where,
       List<PastValue> upgraded) {
-    if (!asked.mayWatchSome(StateService.typeOf(type))) { // its errors tell of the class
+    if (!StateService.mayWatchSome(asked, StateService.typeOf(type))) { // its errors tell of the class
       throw asked.user().denied(type + "/", HostCall.WATCH);
     }
     requireWellFormed(as);

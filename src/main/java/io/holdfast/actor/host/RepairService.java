@@ -1,34 +1,28 @@
 package io.holdfast.actor.host;
 
 import io.holdfast.actor.run.ActorRepair;
-import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.routing.HostCall;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.Needs;
 import io.holdfast.host.routing.Right;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.ObjectVerticle;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Lists, retries and discards the failed and waiting messages of actors, and aborts operations. Thread-safe. */
+/** Lists, retries and discards the failed and waiting messages of actors. Thread-safe. */
 @ApiStatus.Internal
 public final class RepairService {
   record Query(String prefix, String after, int limit) {
@@ -43,14 +37,10 @@ public final class RepairService {
   private record ListFailed(Value query) implements Message<Value> {
   }
 
-  private static final String ABORT = "abort_operation";
-
   private final HostedActors actors;
-  private final LocalObjects objects;
   private final Directory directory;
 
-  public RepairService(HostedActors actors, LocalObjects objects, Directory directory) {
-    this.objects = objects;
+  public RepairService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
     directory.answer(ListFailed.class,
@@ -59,31 +49,12 @@ public final class RepairService {
 
   @Needs(Right.ACTOR)
   Future<Integer> retryMessages(HostCall asked, String actor, String id) {
-    return asked.atLeader(actors, actor, table -> new ActorRepair(table).retry(actor, id));
+    return actors.atLeader(asked, actor, table -> new ActorRepair(table).retry(actor, id));
   }
 
   @Needs(Right.ACTOR)
   Future<Integer> discardMessages(HostCall asked, String actor, String id, boolean waiting) {
-    return asked.atLeader(actors, actor, table -> new ActorRepair(table).discard(actor, id, waiting));
-  }
-
-  /** For a plain object, only a permission without types counts, because this host may not know its type. */
-  @Needs(Right.OWN_CHECK)
-  Future<Optional<String>> abortOperation(HostCall asked, String name) {
-    asked.require(name, Objects.requireNonNullElse(ActorNames.type(name), ""), ABORT, false);
-    ObjectVerticle object = objects.running(name);
-    if (object != null && (!object.lasts() || directory.decides(name))) {
-      return object.abort();
-    } else if (!directory.decides(name)) {
-      return asked.askOwner(name, ABORT, name);
-    }
-    Optional<String> node = directory.placeOf(name).filter(place -> !place.equals(directory.nodeId()));
-    if (node.isEmpty() && ActorNames.type(name) == null) {
-      throw new BadArguments("'" + HoldfastException.shortened(name) + "' is not the name of an actor, nor of an "
-          + "object; write TYPE/KEY for an actor");
-    }
-    return node.isPresent() ? asked.passTo(node.get())
-        : asked.atLeader(actors, name, table -> new ActorRepair(table).abort(name));
+    return actors.atLeader(asked, actor, table -> new ActorRepair(table).discard(actor, id, waiting));
   }
 
   @Needs(Right.OWN_CHECK)

@@ -173,7 +173,7 @@ public final class SchemaRegistry {
   }
 
   /** Gives a committed record to the classes of this host, unless they have a later one. */
-  public synchronized void adopt(TypeSchemas type) {
+  synchronized void adopt(TypeSchemas type) {
     if (type.revision() <= committed(type.name()).revision()) {
       return;
     }
@@ -194,14 +194,14 @@ public final class SchemaRegistry {
   // ---------------------------------------------------------------- at the leader, on the core's thread
 
   /** A term begins. Callable from any thread. */
-  public void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
+  void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
     SchemaBudget budget = new SchemaBudget();
     records.values().forEach(budget::put);
     led = new LedLog(ofTerm, records, budget);
   }
 
   /** The term has ended. Its journal refers to its objects, which must not stay in the heap. Thread-safe. */
-  public void follow() {
+  void follow() {
     led = null;
   }
 

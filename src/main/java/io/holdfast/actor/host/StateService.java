@@ -200,7 +200,7 @@ public final class StateService {
   // ---------------------------------------------------------------- searches
 
   /** @throws BadArguments unless names of actors can begin so */
-  public static String typeOf(String prefix) {
+  static String typeOf(String prefix) {
     String type = prefix.contains("/") ? ActorNames.type(prefix) : prefix;
     if (!ActorNames.TYPE.matcher(type).matches() || prefix.length() > Names.MAX_LENGTH || prefix.contains("*")) {
       throw new BadArguments("the names of no actors begin with '" + HoldfastException.shortened(prefix) + "'; write "
@@ -210,7 +210,7 @@ public final class StateService {
   }
 
   /** The names that have the prefix and match one of the patterns, as {@code SearchTerms} takes them. */
-  public static List<String> ranges(String prefix, List<String> patterns) {
+  static List<String> ranges(String prefix, List<String> patterns) {
     String wanted = prefix.contains("/") ? prefix : prefix + "/";
     TreeMap<String, Boolean> isOpen = new TreeMap<>();
     for (String pattern : patterns) {
@@ -229,6 +229,24 @@ public final class StateService {
       }
     }
     return ranges;
+  }
+
+  /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
+  static List<String> readable(HostCall asked, String prefix) {
+    List<String> patterns = asked.user().readable(typeOf(prefix), HostCall.WATCH);
+    if (ranges(prefix, patterns).isEmpty()) {
+      throw asked.user().denied(prefix, HostCall.WATCH);
+    }
+    return patterns;
+  }
+
+  /** Whether the user may call the operation on any actor of the type. */
+  static boolean mayOnSome(HostCall asked, String type, String operation, boolean reads) {
+    return !ranges(type + "/", asked.user().callable(type, operation, reads)).isEmpty();
+  }
+
+  static boolean mayWatchSome(HostCall asked, String type) {
+    return mayOnSome(asked, type, HostCall.WATCH, true);
   }
 
   /** It shows the arguments of every sender, so the permission to read the host's metrics is not enough. */

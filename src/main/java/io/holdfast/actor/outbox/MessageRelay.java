@@ -9,12 +9,15 @@ import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.BacklogIndex;
 import io.holdfast.actor.store.BacklogRows.Row;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.Partition;
+import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
+import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.Backoff;
@@ -56,6 +59,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class MessageRelay {
   /** See {@link #settle}. */
   public static final long SETTLEMENT_MS = 10;
+  public static final long LONGEST_DELIVERY_WAIT_MS = 2_000;
+  private static final long DELIVERY_POLL_MS = 200;
   private static final int MOST_UNSETTLED = 64;
   /** Of a message that waits for that. A larger one would keep too much room from the next. */
   private static final int LARGEST_UNSETTLED_BYTES = 4_096;
@@ -604,5 +609,16 @@ public final class MessageRelay {
       });
       return shown;
     }
+  }
+
+  /** Waits a moment for messages on their way, because one of them may have made the deletion that is to be erased. */
+  public Future<DeliveredMessages> deliveredBelow(long bound, Clock core, long waitMs) {
+    if (waitMs > 0 && ownFloor() < bound) {
+      return Future.future(paused -> core.after(DELIVERY_POLL_MS, paused::complete))
+          .compose(paused -> deliveredBelow(bound, core, waitMs - DELIVERY_POLL_MS));
+    }
+    return Future.succeededFuture(waitingBelow(bound, Partition.MOST_LISTED_MESSAGES)
+        .map(waiting -> new DeliveredMessages(bound, waiting, true))
+        .orElseGet(() -> new DeliveredMessages(ownFloor(), List.of(), false)));
   }
 }

@@ -10,7 +10,6 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
-import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.actor.store.Visitors;
@@ -18,6 +17,8 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.objects.OnDemandNames;
+import io.holdfast.host.objects.Routes;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.model.Call;
@@ -219,7 +220,7 @@ public final class ActorShard {
         : ObjectOperations.MODEL.find(call.operation());
     Caller caller = call.caller();
     if (call.operation().equals(JointTurn.OPERATION)) {
-      throw FactObject.refusalOfBatch(actor.name());
+      throw OnDemandNames.refusalOfBatch(actor.name());
     } else if (call.operation().equals("expire_after")) {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
@@ -230,7 +231,7 @@ public final class ActorShard {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {
-      throw AskCall.changes(call.data());
+      throw Routes.refusalOfRead(call.data());
     } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
         && table.host.sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "

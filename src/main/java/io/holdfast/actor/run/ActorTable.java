@@ -4,6 +4,7 @@ import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.outbox.FailureLog;
+import io.holdfast.actor.outbox.MessageRelay;
 import io.holdfast.actor.outbox.Outboxes;
 import io.holdfast.actor.store.ActorCheckpoint;
 import io.holdfast.actor.store.ActorCounts;
@@ -21,6 +22,8 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.objects.OnDemandTable;
+import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
@@ -29,6 +32,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.session.SessionLedger;
@@ -63,6 +67,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,7 +81,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 @ApiStatus.Internal
-public final class ActorTable {
+public final class ActorTable implements OnDemandTable {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
   private static final int NAMES_AT_ONCE = 1_024;
   /** Each of these actors holds a page of its answers. */
@@ -175,7 +180,8 @@ public final class ActorTable {
   }
 
   /** Whether an actor of this type has a state, a reminder, a message or a kept answer. */
-  public boolean hasActorsOf(String type) {
+  @Override
+  public boolean hasAnyOf(String type) {
     ActorCounts known = counts.get(type);
     return known != null && known.hasAny();
   }
@@ -398,14 +404,12 @@ public final class ActorTable {
   }
 
   /** How many actors have a state, a reminder or a message. */
+  @Override
   public int size() {
     return totals.size();
   }
 
-  /**
-   * The names from this one on, in order: more than so many, unless there are no more. Each comes with its actor as a
-   * listing shows it, or with null. Completes on any thread.
-   */
+  @Override
   public Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int most) {
     Iterator<Map.Entry<String, Made>> inHeap = inHeapFrom(name, inclusive);
     TreeMap<String, Made> found = new TreeMap<>();
@@ -426,7 +430,7 @@ public final class ActorTable {
         : file.soon(all).recover(e -> Future.failedFuture(isOpen() ? unreadable(e) : closed));
   }
 
-  /** As {@link #from}, of the actors in the heap. */
+  @Override
   public Iterator<Map.Entry<String, Made>> inHeapFrom(String name, boolean inclusive) {
     Iterator<ActorCell> rest = cells.tailMap(name, inclusive).values().iterator();
     return new Iterator<>() {
@@ -470,6 +474,7 @@ public final class ActorTable {
   }
 
   /** A sentence for each type whose actors this host cannot run, or not all of them. */
+  @Override
   public List<String> problems() {
     Map<String, String> problems = new TreeMap<>(unfit.sentences());
     counts.forEach((type, known) -> {
@@ -524,6 +529,7 @@ public final class ActorTable {
    * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. The
    * idempotency keys of such actors move to their tombstones.
    */
+  @Override
   public Future<?> removeDeleted() {
     List<String> inHeap = cells.values().stream().filter(cell -> cell.isStored && cell.summary().isHidden())
         .map(cell -> cell.name).toList(); // first: one that leaves the heap is on disk before
@@ -613,6 +619,7 @@ public final class ActorTable {
   }
 
   /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
+  @Override
   public Replica.Capture capture() {
     HeapCapture all = new HeapCapture(cells.values());
     boolean hasFile = file.isUsed(); // afterwards: one that leaves the heap is on disk before
@@ -630,7 +637,7 @@ public final class ActorTable {
         });
   }
 
-  /** The same for a checkpoint, without sessions. */
+  @Override
   public Replica.InHeap inHeap() {
     HeapCapture all = new HeapCapture(cells.values());
     return new Replica.InHeap(List.of(), () -> all.next().map(actor -> {
@@ -640,6 +647,26 @@ public final class ActorTable {
       ActorCheckpoint.write(file, checkpoint, holder);
       return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
     });
+  }
+
+  @Override
+  public void verifyFiles(LongConsumer pace) {
+    file.verify(pace);
+  }
+
+  @Override
+  public void rebuildFiles(Replica.StoredRecords records) {
+    ActorFileRepair.rebuild(this, records);
+  }
+
+  @Override
+  public void rewriteFiles(Replica.StoredRecords records) {
+    ActorFileRepair.rewrite(this, records);
+  }
+
+  @Override
+  public Future<DeliveredMessages> deliveredBelow(long bound, Clock clock) {
+    return outboxes.messages.deliveredBelow(bound, clock, MessageRelay.LONGEST_DELIVERY_WAIT_MS);
   }
 
   /** Ends all actors here: their calls fail with this reason. Nothing is sent or reminded any more. */

@@ -25,6 +25,7 @@ import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.host.objects.Routes;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
@@ -62,7 +63,7 @@ final class Commit {
     if (facts.isEmpty() && keyed == null) {
       return;
     } else if (activation.onlyReads()) {
-      throw activation.cause() == Cause.QUESTION ? AskCall.changes(call.data()) : new Failed("TypeError", call
+      throw activation.cause() == Cause.QUESTION ? Routes.refusalOfRead(call.data()) : new Failed("TypeError", call
           + " is marked reads = true, but has changed or sent something, so it had no effect; remove the mark");
     }
     Value answer = receivable(activation.operation(), result);

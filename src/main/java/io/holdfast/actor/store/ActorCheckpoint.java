@@ -3,6 +3,7 @@ package io.holdfast.actor.store;
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import io.holdfast.actor.store.SpaceChanges.FewChanges;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.journal.FilePin;
 import io.holdfast.journal.Scratch;
 import io.holdfast.system.DurableFiles;
@@ -37,7 +38,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ActorCheckpoint implements FilePin {
-  private static final String FILE = "actors";
+  private static final String FILE = Extension.CHECKPOINT_FILE;
   /** The pinned version with its checksums, and the entries that are still to be purged from it. */
   private static final String NOTES = "actors.notes";
   /** The changes of entries that were in the heap. To write them into the file would take far longer. */

@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.objects.OnDemandNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
@@ -90,12 +91,7 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
 
   @Override
   protected BadArguments takesNoBatch(String name) {
-    return refusalOfBatch(name);
-  }
-
-  public static BadArguments refusalOfBatch(String name) {
-    return new BadArguments("'" + name + "' is an actor, and actors take no part in batches; give it an operation that "
-        + "does all of it, and sends messages to the other objects");
+    return OnDemandNames.refusalOfBatch(name);
   }
 
   /** A deleted actor is removed, and its next call makes another. */

@@ -4,6 +4,7 @@ import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFile.Named;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.ReplayedTable;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.FilePin;
 import io.holdfast.journal.Replica;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -45,7 +47,7 @@ import org.jetbrains.annotations.ApiStatus;
  * as it is. Thread-safe; its methods wait for the disk.
  */
 @ApiStatus.Internal
-public final class ReplayedActors {
+public final class ReplayedActors implements ReplayedTable {
   private static final int MOST_UNPACKED = 16_384;
   private static final int REMOVAL_BYTES = 200;
   private static final int NAMES_AT_ONCE = 1_024;
@@ -97,13 +99,20 @@ public final class ReplayedActors {
   }
 
   /** Does not wait. */
-  public long size() {
-    return size;
+  @Override
+  public int size() {
+    return (int) size;
+  }
+
+  @Override
+  public void verifyFiles(LongConsumer pace) {
+    file.verify(pace);
   }
 
   // ---------------------------------------------------------------- records
 
   /** See {@link Replica#restoreFiles}. Reads only the actors that have messages. */
+  @Override
   public synchronized FilePin restoreFiles(Path checkpoint) throws IOException {
     isOfCheckpoint = true;
     return ActorCheckpoint.restore(checkpoint, file, open -> {
@@ -125,6 +134,7 @@ public final class ReplayedActors {
    *
    * @throws BadJournal if the disk fails
    */
+  @Override
   public synchronized void replay(StoredRecord record) {
     if (!postponed.has(record.incarnation())) {
       apply(record);
@@ -184,6 +194,7 @@ public final class ReplayedActors {
   }
 
   /** The actor has ended. Ignores other incarnations. Throws as {@link #replay}. */
+  @Override
   public synchronized void remove(long incarnation) {
     if (postponed.has(incarnation)) {
       catchUp();
@@ -329,11 +340,7 @@ public final class ReplayedActors {
 
   // ---------------------------------------------------------------- when all are replayed
 
-  /**
-   * If there are two objects of one name, the end of the earlier one is missing. This removes the earlier one.
-   *
-   * @param others the incarnations of the objects that are no actors, by their names
-   */
+  @Override
   public synchronized void keepLatest(Map<String, Long> others) {
     catchUp();
     Map<String, Long> latest = new HashMap<>();
@@ -368,6 +375,7 @@ public final class ReplayedActors {
   }
 
   /** The actors for a snapshot. Nothing may be replayed meanwhile. */
+  @Override
   public synchronized Replica.Capture capture() {
     packAll();
     Iterator<StoredActor> first = List.copyOf(inHeap.values()).iterator();
@@ -383,7 +391,7 @@ public final class ReplayedActors {
     };
   }
 
-  /** The same for a checkpoint, without sessions. */
+  @Override
   public synchronized Replica.InHeap inHeap() {
     packAll();
     Iterator<StoredActor> all = List.copyOf(inHeap.values()).iterator();
@@ -396,6 +404,7 @@ public final class ReplayedActors {
   }
 
   /** Tells the number and the sender of each message that is not delivered. Tasks are left out. */
+  @Override
   public synchronized void messages(BiConsumer<Long, String> taker) {
     packAll();
     Consumer<StoredActor> tell = actor -> actor.withOutbox(data -> data.outbox().stream()
@@ -412,6 +421,7 @@ public final class ReplayedActors {
    *
    * @throws HoldfastException naming an actor whose facts could not be applied
    */
+  @Override
   public synchronized void inOrder(Predicate<String> names, Consumer<Captured> taker) {
     packAll();
     TreeMap<String, Long> next = new TreeMap<>();
@@ -444,6 +454,7 @@ public final class ReplayedActors {
   }
 
   /** Deletes the file. Does not wait. Not for those that a table has taken over. */
+  @Override
   public Future<Void> close() {
     return file.close();
   }

@@ -1,6 +1,6 @@
 package io.holdfast.host.backup;
 
-import io.holdfast.actor.store.StoredActor;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
@@ -47,7 +47,7 @@ public final class EarlierSessions {
   public EarlierSessions(Random random) {
     this.random = random;
     BuiltInTypes.all().forEach(type -> typesWithoutSession.add(type.name()));
-    typesWithoutSession.add(StoredActor.type().name());
+    typesWithoutSession.add(Extension.STORED_TYPE);
     typesWithoutSession.remove("schedule");
   }
 

@@ -1,13 +1,13 @@
 package io.holdfast.host.backup;
 
-import io.holdfast.actor.store.StateNumbers;
-import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.host.objects.ReplayedState;
 import io.holdfast.host.objects.SchemaBudget;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.MissingExtension;
 import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -196,7 +196,7 @@ public final class JournalImport {
     String ofOthers = null; // the names of a type follow one another
     for (ExportLine line = in.next(); !(line instanceof EndLine); line = in.next()) {
       String type = line instanceof ObjectLine object ? ActorNames.type(object.made().object()) : null;
-      if (type != null && isActor(((ObjectLine) line).made())) {
+      if (type != null && Extension.owns(((ObjectLine) line).made())) {
         spreads.putIfAbsent(type, !type.equals(ofOthers));
       } else if (type != null) {
         ofOthers = type;
@@ -333,7 +333,7 @@ public final class JournalImport {
     Made made = next.made();
     try {
       Names.requireValid(made.object());
-      if (isActor(made)) {
+      if (Extension.owns(made)) {
         ActorNames.key(made.object());
       }
     } catch (BadArguments e) {
@@ -352,7 +352,8 @@ public final class JournalImport {
     endObject();
     objects++;
     object = next;
-    ObjectType known = isActor(made) ? StoredActor.type() : state.types().of(made);
+    ObjectType known = !Extension.owns(made) ? state.types().of(made)
+        : Extension.INSTALLED.storedType().orElseThrow(MissingExtension::new);
     type = known != null && known.canLast() ? known : null;
   }
 
@@ -368,10 +369,6 @@ public final class JournalImport {
     }
     progress.add(one);
     latest.add(line.latest());
-  }
-
-  private static boolean isActor(Made made) {
-    return made.type().equals(StoredActor.type().name());
   }
 
   private void take(Answer answer) {
@@ -411,8 +408,8 @@ public final class JournalImport {
       }
     }
     earlier.readFact(object.made().incarnation(), fact.encoded());
-    out.fact(floor != null && isActor(object.made()) ? StateNumbers.withNumber(fact.encoded(), floor.value())
-        : fact.encoded());
+    out.fact(floor != null && Extension.owns(object.made())
+        ? Extension.INSTALLED.withNumber(fact.encoded(), floor.value()) : fact.encoded());
   }
 
   private void requireReadable(byte[] fact) {

@@ -43,7 +43,7 @@ final class ClassCheck {
 
   /** The classes of this host may have changed. */
   synchronized void read() {
-    own = new HostClasses(local.actors().classes().deployed(), local.partitions().types().ofUsers(),
+    own = new HostClasses(local.extension().classes().deployed(), local.partitions().types().ofUsers(),
         List.copyOf(missed));
     readRecipes();
   }
@@ -135,7 +135,7 @@ final class ClassCheck {
         .filter(each -> versionOf(each.getKey()) > 0 && each.getValue().version() > versionOf(each.getKey()))
         .map(Map.Entry::getKey).collect(Collectors.toSet());
     return !raised.isEmpty() && raised.stream()
-        .allMatch(type -> local.actors().classes().storedVersion(type) == versionOf(type))
+        .allMatch(type -> local.extension().classes().storedVersion(type) == versionOf(type))
         || !own.actors().isEmpty()
             && 2 * hosts().filter(other -> other.classes().actors().equals(own.actors())).count() > hosts().count();
   }

@@ -115,7 +115,7 @@ public final class ClusterDirectory implements Directory {
         ClusterDirectory.this.left(other, said.address());
       }
     }, this::cores);
-    layouts = new Layouts(link, peers, type -> local.actors().classes().model(type) != null, this::adopt);
+    layouts = new Layouts(link, peers, type -> local.extension().classes().model(type) != null, this::adopt);
     oldest = log == null ? new OldestLeads(nodeId, options, members, peers) : null;
     classes = new ClassCheck(peers, local);
     PartitionCore.Node node = new PartitionCore.Node(log, oldest, link, peers, layouts, clock, local, classes,
@@ -163,7 +163,7 @@ public final class ClusterDirectory implements Directory {
         .onSuccess(listening -> clock.run(() -> {
           if (!isStopped()) {
             atStop.add(clock.every(Peers.LOOK_EVERY_MS, this::look)::stop);
-            atStop.add(local.actors().classes().whenChanged(() -> {
+            atStop.add(local.extension().classes().whenChanged(() -> {
               classes.read();
               clock.run(division::look);
             }));

@@ -95,7 +95,7 @@ final class Division {
       ask(new Begin(wanted)).onComplete(this::begun);
     }
     if (layouts.current().isDivided()) {
-      local.actors().classes().models().stream().map(TypeModel::name).filter(type ->
+      local.extension().classes().models().stream().map(TypeModel::name).filter(type ->
           !layouts.current().actorTypes().containsKey(type) && !refused.contains(type) && proposed.add(type))
           .forEach(type -> ask(new Actors(type)).onComplete(done -> proposed.remove(type)).onFailure(e -> {
             if (e instanceof TooLarge && refused.add(type)) {
@@ -158,7 +158,7 @@ final class Division {
   }
 
   private boolean isNew() {
-    return local.actors().size() == 0 && local.objects().all().keySet().stream()
+    return local.extension().size() == 0 && local.objects().all().keySet().stream()
         .allMatch(name -> Names.isAnonymous(name) || name.equals(Names.WORKERS));
   }
 
@@ -222,8 +222,8 @@ final class Division {
     }
     String prefix = type + "/";
     layouts.decide(name -> name.startsWith(prefix));
-    boolean isInUse = namesFrom(prefix).findAny().isPresent() || local.actors().tableOf(0).filter(table ->
-        table.hasActorsOf(type)).isPresent() || hasActors(prefix);
+    boolean isInUse = namesFrom(prefix).findAny().isPresent() || local.extension().tableOf(0).filter(table ->
+        table.hasAnyOf(type)).isPresent() || hasActors(prefix);
     loadedSinceMs.remove(prefix);
     if (isInUse) {
       logger.warn("the actors of the type {} stay in partition 0, which has names that begin with {} already; to "
@@ -238,7 +238,7 @@ final class Division {
    */
   private boolean hasActors(String prefix) {
     boolean areLoaded = false;
-    Iterator<Map.Entry<String, Made>> actors = local.actors().tableOf(0)
+    Iterator<Map.Entry<String, Made>> actors = local.extension().tableOf(0)
         .map(table -> table.inHeapFrom(prefix, true)).orElse(Collections.emptyIterator());
     for (Map.Entry<String, Made> actor; actors.hasNext() && (actor = actors.next()).getKey().startsWith(prefix);) {
       if (actor.getValue() != null) {

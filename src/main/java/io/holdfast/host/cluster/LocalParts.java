@@ -1,9 +1,9 @@
 package io.holdfast.host.cluster;
 
-import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LostObjects;
 import io.holdfast.host.objects.Moves;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.Routes;
@@ -23,7 +23,7 @@ public interface LocalParts {
 
   LocalObjects objects();
 
-  HostedActors actors();
+  OnDemandObjects extension();
 
   RecipeObjects recipeObjects();
 

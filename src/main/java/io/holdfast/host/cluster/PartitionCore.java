@@ -231,7 +231,7 @@ final class PartitionCore implements PartitionEvents {
   }
 
   private boolean isHere(String name) {
-    return local.objects().has(name) || local.actors().tableOf(name) != null;
+    return local.objects().has(name) || local.extension().tableOf(name) != null;
   }
 
   private String whyNoLeader() {

@@ -1,7 +1,5 @@
 package io.holdfast.host.monitor;
 
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -13,6 +11,8 @@ import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.OnDemandObjects;
+import io.holdfast.host.objects.PauseRegistry;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
@@ -91,7 +91,8 @@ public final class HostOverview {
   private final Directory directory;
   private final ObjectsInUse inUse;
   private final LocalObjects objects;
-  private final HostedActors actors;
+  private final OnDemandObjects extension;
+  private final PauseRegistry pauses;
   private final Connections sessions;
   private final SessionLedger ledger;
   private final CallRates rates;
@@ -109,7 +110,7 @@ public final class HostOverview {
   private record View() implements Message<Value> {
   }
 
-  /** Gives {@link HostedActors#problems}. */
+  /** Gives {@link #problems}. */
   @Message.Topic("overview.classes")
   private record Classes() implements Message<List<String>> {
   }
@@ -120,14 +121,15 @@ public final class HostOverview {
 
   /** @param refusal says why calls that write are refused now; null if they are not */
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
-      LocalObjects objects, HostedActors actors, Connections sessions, SessionLedger ledger, CallRates rates,
-      Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
+      LocalObjects objects, OnDemandObjects extension, PauseRegistry pauses, Connections sessions, SessionLedger ledger,
+      CallRates rates, Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
       Supplier<List<BackupStatus>> backups, HostCertificates certificates) {
     this.certificates = certificates;
     this.backups = backups;
     this.ledger = ledger;
     this.largest = largest;
-    this.actors = actors;
+    this.extension = extension;
+    this.pauses = pauses;
     this.vertx = vertx;
     this.clock = clock;
     this.options = options;
@@ -139,7 +141,7 @@ public final class HostOverview {
     this.refusal = refusal;
     this.disk = disk;
     directory.answer(View.class, (from, said) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
-    directory.answer(Classes.class, (from, said) -> Future.succeededFuture(actors.problems()));
+    directory.answer(Classes.class, (from, said) -> Future.succeededFuture(problems()));
     directory.answer(End.class, (from, said) -> endHere(said.client, said.by));
   }
 
@@ -187,12 +189,18 @@ public final class HostOverview {
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object.shown(ledger))).toList(), clients(), history.lately(nowMs), objects.quotas(),
-        actors.use(), actors.problems(), inUse.losses().lately(nowMs),
+        extension.use(), problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
-            actors.tables().stream().flatMap(ActorTable::oldExceptions),
+            extension.findings(),
             withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),
-        actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
+        extension.waits(), backups.get());
+  }
+
+  /** A sentence for each type whose objects this host cannot run, for want of the right class. */
+  private List<String> problems() {
+    return Stream.concat(objects.services().unfit().sentences().values().stream(), extension.problems()).distinct()
+        .toList();
   }
 
   /** Whether this host has no file of users although another host of its cluster has one. */
@@ -320,7 +328,7 @@ public final class HostOverview {
   /** What operators have paused, as far as this host knows. */
   public List<Pause> pauses() {
     String warning = hasHostWithoutPauses() ? " A host with an earlier version ignores this; upgrade it." : "";
-    return actors.pauses().current().names().stream()
+    return pauses.current().names().stream()
         .map(each -> Pause.of(each.name(), Math.max(0, clock.wallMs() - each.wallMs())))
         .map(each -> new Pause(each.name(), each.sinceMs(), each.text() + warning)).toList();
   }
@@ -339,7 +347,7 @@ public final class HostOverview {
 
   private Future<List<String>> problemsOfClasses(String leader) {
     if (leader.equals(directory.nodeId())) {
-      return Future.succeededFuture(actors.problems());
+      return Future.succeededFuture(problems());
     }
     return directory.ask(leader, new Classes()).timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
   }

@@ -1,6 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -146,7 +145,8 @@ public final class KnownTypes {
 
   /** The codecs for the facts of those types whose objects a journal can keep. */
   public Map<String, FactCodec> codecs() {
-    Map<String, FactCodec> codecs = new HashMap<>(Map.of(StoredActor.type().name(), StoredActor.type().facts()));
+    Map<String, FactCodec> codecs = new HashMap<>();
+    Extension.INSTALLED.storedType().ifPresent(type -> codecs.put(type.name(), type.facts()));
     types.forEach((name, type) -> {
       if (type.isReplicated()) {
         codecs.put(name, type.facts());

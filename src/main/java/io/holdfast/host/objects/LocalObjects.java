@@ -48,8 +48,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class LocalObjects {
   /** Of those that a journal has brought back: so many are being deployed at a time. */
   private static final int WOKEN_AT_ONCE = 64;
-  public static final String SHORT_OF_MEMORY = "the host's memory is nearly full; take items out, or give the host a larger "
-      + "heap (-Xmx)";
+  public static final String SHORT_OF_MEMORY = "the host's memory is nearly full; take items out, or give the host a "
+      + "larger heap (-Xmx)";
 
   private final Vertx vertx;
   private final Context root;
@@ -348,7 +348,7 @@ public final class LocalObjects {
   }
 
   /** What the objects in memory have in common. */
-  ObjectVerticle.ObjectServices services() {
+  public ObjectVerticle.ObjectServices services() {
     return shared;
   }
 

@@ -1,10 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.outbox.MessageRelay;
-import io.holdfast.actor.run.ActorFileRepair;
-import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Ledger;
@@ -59,7 +54,6 @@ public final class Partition implements Replica {
   /** An erasure stores the number of each waiting message in each partition. */
   public static final int MOST_LISTED_MESSAGES = 10_000;
   private static final long LONGEST_QUESTION_MS = 2_000;
-  private static final long DELIVERY_POLL_MS = 200;
   private static final long LONGEST_REWRITE_MINUTES = 30;
   /** Earlier hosts may not read the record of a floor. */
   private static final int FLOORS_SINCE_PROTOCOL = 4;
@@ -70,7 +64,8 @@ public final class Partition implements Replica {
   private final Ledgers ledgers;
   private final LocalObjects objects;
   private final StandIns standIns;
-  private final HostedActors actors;
+  private final OnDemandObjects extension;
+  private final PauseRegistry pauses;
   private final PartitionEvents events;
   private final PartitionLayout firstLayout;
   private final ReplayHeap heap;
@@ -93,7 +88,8 @@ public final class Partition implements Replica {
     types = host.types();
     objects = host.objects();
     standIns = host.standIns();
-    actors = host.actors();
+    extension = host.extension();
+    pauses = host.pauses();
     ledgers = host.ledgers();
     prepareTerm();
   }
@@ -102,7 +98,7 @@ public final class Partition implements Replica {
     ledger = ledgers.make(index);
     services = ofLog.with(ofLog.journal(), ledger, ofLog.shortOfMemory());
     replayed = empty();
-    replayed.actors().file.indexes.follow(actors.classes()::whenSchemasChange);
+    extension.replaysInto(replayed.table());
     schemas = replayed.schemas();
   }
 
@@ -116,8 +112,13 @@ public final class Partition implements Replica {
 
   /** How many objects and actors it has, whether they run or not. */
   public long size() {
-    return replayed != null ? objects() : objects.lastingIn(index) + actors.tableOf(index).map(ActorTable::size)
-        .orElse(0);
+    return replayed != null ? objects() : objects.lastingIn(index) + table().map(LogTable::size).orElse(0);
+  }
+
+  /** Empty while the leader changes. */
+  private Optional<? extends LogTable> table() {
+    ReplayedState now = replayed;
+    return now != null ? Optional.of(now.table()) : extension.tableOf(index);
   }
 
   // ---------------------------------------------------------------- it follows
@@ -138,9 +139,9 @@ public final class Partition implements Replica {
     if (record instanceof PartitionLayout read) {
       events.layoutRead(read);
     } else if (record instanceof TypeSchemas type) {
-      actors.schemas().adopt(type);
-    } else if (record instanceof Pauses pauses) {
-      actors.pauses().adopt(pauses);
+      extension.adopt(type);
+    } else if (record instanceof Pauses read) {
+      pauses.adopt(read);
     }
   }
 
@@ -152,7 +153,7 @@ public final class Partition implements Replica {
   @Override
   public long objects() {
     ReplayedState now = replayed;
-    return now == null ? 0 : now.objects().size() + now.actors().size();
+    return now == null ? 0 : now.objects().size() + now.table().size();
   }
 
   @Override
@@ -172,7 +173,7 @@ public final class Partition implements Replica {
     if (layout.isDivided()) {
       log().divide(index, layout);
     }
-    actors.pauses().lead(index, services.journal().current(), state.pauses());
+    pauses.lead(index, services.journal().current(), state.pauses());
     replayed = null;
     objects.accounts().lead(index);
     ledgers.lead(ledger, state.sessions(), services.journal().current());
@@ -182,10 +183,7 @@ public final class Partition implements Replica {
     if (!dormantTypes.isEmpty()) {
       loadDormant(); // a class may have come while the objects were in neither place
     }
-    if (index == 0) {
-      actors.schemas().lead(services.journal().current(), schemas);
-    }
-    actors.own(index, services, state.actors());
+    extension.own(index, services, state.table(), schemas);
     ledgers.serve(ledger);
     objects.serve();
     ledger.restoring(objects.wakeAll());
@@ -194,7 +192,7 @@ public final class Partition implements Replica {
 
   /** Whether the classes of this host cannot run all its actors. */
   public boolean hasUnavailableActors() {
-    return actors.tableOf(index).filter(table -> !table.problems().isEmpty()).isPresent();
+    return extension.tableOf(index).filter(table -> !table.problems().isEmpty()).isPresent();
   }
 
   /** The same of the other objects of a type. */
@@ -230,14 +228,12 @@ public final class Partition implements Replica {
   public synchronized void begin() {
     if (replayed == null) {
       Unavailable reason = new Unavailable("the call did not run: another host is the leader now; repeat the call");
-      Future.join(actors.disown(index, reason), objects.disown(index, reason)).onComplete(ended -> events.discarded());
+      Future.join(extension.disown(index, reason), objects.disown(index, reason))
+          .onComplete(ended -> events.discarded());
       objects.accounts().follow(index);
       services.unfit().forget(name -> objects.partitionOf(name) == index);
       ledgers.discard(ledger);
-      actors.pauses().follow(index);
-      if (index == 0) {
-        actors.schemas().follow();
-      }
+      pauses.follow(index);
     }
     close();
     prepareTerm();
@@ -262,9 +258,9 @@ public final class Partition implements Replica {
     PartitionLayout latest = replayed == null ? layout : replayed.layout();
     List<StoredRecord> records = registry.records();
     records.addAll(schemas.values());
-    Pauses pauses = replayed == null ? actors.pauses().givenTo(index) : replayed.pauses();
-    if (!pauses.equals(Pauses.NONE)) {
-      records.add(pauses);
+    Pauses paused = replayed == null ? pauses.givenTo(index) : replayed.pauses();
+    if (!paused.equals(Pauses.NONE)) {
+      records.add(paused);
     }
     if (latest.isDivided()) {
       if (index == 0) {
@@ -290,8 +286,7 @@ public final class Partition implements Replica {
 
   @Override
   public synchronized Capture capture() {
-    Capture all = withNeededAnswers(before(replayed != null ? replayed.actors().capture()
-        : actors.tableOf(index).orElseThrow().capture()));
+    Capture all = withNeededAnswers(before(table().orElseThrow().capture()));
     List<String> names = new ArrayList<>();
     return () -> all.next().map(next -> {
       if (next.isEmpty()) {
@@ -305,7 +300,7 @@ public final class Partition implements Replica {
 
   /** The facts of a whole actor are encoded, too. */
   private static boolean isAsStored(Captured object) {
-    return object.facts() == null || object.codec() == null && !object.made().type().equals(StoredActor.type().name());
+    return object.facts() == null || object.codec() == null && !Extension.owns(object.made());
   }
 
   @Override
@@ -338,7 +333,7 @@ public final class Partition implements Replica {
       }
     });
     records.addAll(sessions());
-    return (replayed != null ? Optional.of(replayed.actors().inHeap()) : actors.tableOf(index).map(ActorTable::inHeap))
+    return table().map(LogTable::inHeap)
         .map(ofActors -> new InHeap(records, withNeededAnswers(before(ofActors.objects())), ofActors.files()));
   }
 
@@ -354,25 +349,20 @@ public final class Partition implements Replica {
 
   @Override
   public void verifyFiles(LongConsumer pace) {
-    ReplayedState now = replayed;
-    if (now != null) {
-      now.actors().file.verify(pace);
-    } else {
-      actors.tableOf(index).ifPresent(table -> table.file.verify(pace));
-    }
+    table().ifPresent(table -> table.verifyFiles(pace));
   }
 
   @Override
   public void rebuildFiles(StoredRecords journal) {
-    actors.tableOf(index).ifPresent(table -> ActorFileRepair.rebuild(table, journal));
+    extension.tableOf(index).ifPresent(table -> table.rebuildFiles(journal));
   }
 
   @Override
   public void rewriteFiles(StoredRecords journal) {
-    ActorTable table = actors.tableOf(index).orElseThrow(CancellationException::new);
+    OnDemandTable table = extension.tableOf(index).orElseThrow(CancellationException::new);
     objects.lasting(index).forEachRemaining(object -> object.eraseRemoved().toCompletionStage().toCompletableFuture()
         .orTimeout(LONGEST_REWRITE_MINUTES, TimeUnit.MINUTES).join());
-    ActorFileRepair.rewrite(table, journal);
+    table.rewriteFiles(journal);
   }
 
   /**
@@ -383,7 +373,7 @@ public final class Partition implements Replica {
    */
   public Future<List<Integer>> storeWhatIsNeedless(Scheduler clock) {
     Ledger ofTerm = ledger;
-    ActorTable table = actors.tableOf(index).orElse(null);
+    OnDemandTable table = extension.tableOf(index).orElse(null);
     if (table == null) {
       return Future.failedFuture(changingLeader());
     }
@@ -411,20 +401,8 @@ public final class Partition implements Replica {
   }
 
   private Future<DeliveredMessages> delivered(Scheduler clock) {
-    return actors.tableOf(index).map(table -> deliveredBelow(services.journal().newNumber(), table.outboxes.messages,
-        clock, LONGEST_QUESTION_MS)).orElseGet(() -> Future.failedFuture(changingLeader()));
-  }
-
-  /** Waits a moment for messages on their way, because one of them may have made the deletion that is to be erased. */
-  private static Future<DeliveredMessages> deliveredBelow(long bound, MessageRelay relay, Scheduler clock,
-      long waitMs) {
-    if (waitMs > 0 && relay.ownFloor() < bound) {
-      return Future.future(paused -> clock.after(DELIVERY_POLL_MS, paused::complete))
-          .compose(paused -> deliveredBelow(bound, relay, clock, waitMs - DELIVERY_POLL_MS));
-    }
-    return Future.succeededFuture(relay.waitingBelow(bound, MOST_LISTED_MESSAGES)
-        .map(waiting -> new DeliveredMessages(bound, waiting, true))
-        .orElseGet(() -> new DeliveredMessages(relay.ownFloor(), List.of(), false)));
+    return extension.tableOf(index).map(table -> table.deliveredBelow(services.journal().newNumber(), clock))
+        .orElseGet(() -> Future.failedFuture(changingLeader()));
   }
 
   private Unavailable changingLeader() {

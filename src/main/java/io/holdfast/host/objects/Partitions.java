@@ -1,6 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.host.HostedActors;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.DiskHealth;
 import io.holdfast.journal.Journal;
@@ -23,8 +22,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Partitions {
   /** What all partitions of a host have in common. */
-  public record Shared(KnownTypes types, LocalObjects objects, StandIns standIns, HostedActors actors,
-      Ledgers ledgers) {
+  public record Shared(KnownTypes types, LocalObjects objects, StandIns standIns, OnDemandObjects extension,
+      PauseRegistry pauses, Ledgers ledgers) {
   }
 
   private final Shared host;

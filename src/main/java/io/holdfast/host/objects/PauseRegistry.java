@@ -71,18 +71,22 @@ public final class PauseRegistry {
 
   private final Directory directory;
   private final Scheduler clock;
-  private final Runnable onChange;
   private final AtomicReference<Pauses> current = new AtomicReference<>(Pauses.NONE);
   private final Map<Integer, PauseLog> led = new ConcurrentHashMap<>(); // by partition
+  private volatile Runnable onChange = () -> { };
 
-  public PauseRegistry(Directory directory, Scheduler clock, Runnable onChange) {
+  public PauseRegistry(Directory directory, Scheduler clock) {
     this.directory = directory;
     this.clock = clock;
-    this.onChange = onChange;
     directory.answerAsLeader(ChangePauses.class, partition -> (from, said) -> decide(said));
     directory.answerAsLeader(StorePauses.class,
         partition -> (from, said) -> logOf(partition).store(adopt(said.pauses)));
     directory.answer(ExchangePauses.class, (from, said) -> Future.succeededFuture(adopt(said.pauses)));
+  }
+
+  /** Has one listener. */
+  public void whenChanged(Runnable listener) {
+    onChange = listener;
   }
 
   /** What this host obeys. */

@@ -1,6 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.host.HostedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -62,7 +61,7 @@ public final class RecipeObjects implements Recipes.Runner {
 
     Partitions partitions();
 
-    HostedActors actors();
+    OnDemandObjects extension();
 
     Moves moves();
 
@@ -107,8 +106,8 @@ public final class RecipeObjects implements Recipes.Runner {
           + (host.isCallsOnly() ? "only calls objects; start its host without callsOnly()"
               : "has no journal, and so never leads its cluster; give it a data directory")
           + ", or deploy the object only on the other nodes"));
-    } else if (host.actors().reserves(name)) {
-      return Future.failedFuture(HostedActors.isReserved(name));
+    } else if (host.extension().reserves(name)) {
+      return Future.failedFuture(OnDemandNames.isReserved(name));
     }
     if (recipe.recipe.hasState() && !host.isDurable() && !host.hasChosenMemory()) {
       log.warn("'{}' is not durable, because this host has no journal: its state is lost with the host. To keep it, "

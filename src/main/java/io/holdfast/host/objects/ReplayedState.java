@@ -1,8 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.store.ActorDisk;
-import io.holdfast.actor.store.ReplayedActors;
-import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
@@ -70,7 +67,7 @@ public final class ReplayedState {
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
   private final Map<String, Set<Long>> largeAnswers = new HashMap<>(); // the objects that keep some, by session
   private final Map<String, TypeSchemas> schemas = new ConcurrentSkipListMap<>();
-  private final ReplayedActors actors;
+  private final ReplayedTable table;
   private final AtomicLong facts = new AtomicLong();
   private volatile PartitionLayout layout;
   private volatile Pauses pauses = Pauses.NONE;
@@ -81,7 +78,7 @@ public final class ReplayedState {
    */
   ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
-    actors = new ReplayedActors(sessions::mayRepeat, this::layout, ActorDisk.of(services.journal()), quotas);
+    table = Extension.INSTALLED.replay(services.journal(), sessions::mayRepeat, this::layout, quotas);
     this.layout = layout;
     this.types = types;
     this.services = services;
@@ -96,11 +93,11 @@ public final class ReplayedState {
 
   /** Deletes what it has on disk. */
   public Future<Void> close() {
-    return new StopSteps().runEach(restored.values(), RestoredObject::discard).await(actors::close).done();
+    return new StopSteps().runEach(restored.values(), RestoredObject::discard).await(table::close).done();
   }
 
-  ReplayedActors actors() {
-    return actors;
+  ReplayedTable table() {
+    return table;
   }
 
   public KnownTypes types() {
@@ -139,7 +136,7 @@ public final class ReplayedState {
 
   /** See {@link Replica#restoreFiles}. */
   public FilePin restoreFiles(Path checkpoint) throws IOException {
-    return actors.restoreFiles(checkpoint);
+    return table.restoreFiles(checkpoint);
   }
 
   public void replay(StoredRecord record) {
@@ -155,7 +152,7 @@ public final class ReplayedState {
       restore(made);
     } else if (record instanceof Kept kept) {
       sessions.progress(kept.sessions());
-      if (!isActor(kept.made())) {
+      if (!Extension.owns(kept.made())) {
         restore(kept.made());
       }
       replay(kept.made().incarnation(), kept);
@@ -205,22 +202,18 @@ public final class ReplayedState {
           largeAnswers.computeIfAbsent(answer.session(), first -> new HashSet<>()).add(incarnation);
         }
       }
-    } else if (!(record instanceof Kept kept) || isActor(kept.made())) {
-      actors.replay(record); // or it was dropped while the snapshot was made, and its end follows
+    } else if (!(record instanceof Kept kept) || Extension.owns(kept.made())) {
+      table.replay(record); // or it was dropped while the snapshot was made, and its end follows
     }
   }
 
   private void remove(long incarnation) {
     RestoredObject object = restored.remove(incarnation);
     if (object == null) {
-      actors.remove(incarnation);
+      table.remove(incarnation);
     } else {
       object.discard();
     }
-  }
-
-  private static boolean isActor(Made made) {
-    return made.type().equals(StoredActor.type().name());
   }
 
   /** If there are two objects of one name, the end of the earlier one is missing. The later one is the object. */
@@ -230,15 +223,15 @@ public final class ReplayedState {
         (one, other) -> one.made().incarnation() > other.made().incarnation() ? one : other));
     Map<String, Long> incarnations = new HashMap<>();
     latest.forEach((name, object) -> incarnations.put(name, object.made().incarnation()));
-    actors.keepLatest(incarnations);
+    table.keepLatest(incarnations);
     latest.keySet().retainAll(incarnations.keySet());
     return latest;
   }
 
   /** Ignores an object that was already restored from a snapshot. */
   private void restore(Made made) {
-    if (isActor(made)) {
-      actors.replay(made);
+    if (Extension.owns(made)) {
+      table.replay(made);
     } else if (standIns != null || !StandIns.needsWorkers(made)) {
       restored.computeIfAbsent(made.incarnation(), first -> load(made, new StoredObject(made)));
     }
@@ -285,7 +278,7 @@ public final class ReplayedState {
   /** The messages of these actors that are not delivered: their senders, by their numbers. */
   public Map<Long, String> senders(Predicate<String> names) {
     Map<Long, String> senders = new HashMap<>();
-    actors.messages(senders::put);
+    table.messages(senders::put);
     senders.values().removeIf(names.negate());
     return senders;
   }
@@ -299,7 +292,7 @@ public final class ReplayedState {
     TreeMap<String, RestoredObject> byName = new TreeMap<>(latest());
     byName.keySet().removeIf(names.negate());
     restored.clear();
-    actors.inOrder(names, actor -> {
+    table.inOrder(names, actor -> {
       while (!byName.isEmpty() && byName.firstKey().compareTo(actor.made().object()) < 0) {
         taker.accept(byName.pollFirstEntry().getValue().capture());
       }

@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
@@ -17,6 +18,13 @@ public interface Routes {
 
   /** Runs a call that an actor makes with {@code ask}, if its operation only reads. */
   Future<Value> read(CallData question);
+
+  /** The error for a question that does not only read. */
+  static BadArguments refusalOfRead(CallData question) {
+    return new BadArguments("ask is for operations that only read, and " + question.target().name() + "."
+        + question.operation() + " does not, so it had no effect. Use send: that happens once, and only if the "
+        + "sending operation succeeds");
+  }
 
   /** Whether the host has begun to take calls. */
   boolean isOpen();

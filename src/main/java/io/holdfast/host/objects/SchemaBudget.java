@@ -1,6 +1,5 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -11,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** Keeps the remembered schemas within their limits. Each record is weighed once. Not thread-safe. */
 @ApiStatus.Internal
 public final class SchemaBudget {
-  private static final int MOST_OF_TYPE = KnownSchemas.MOST;
+  public static final int MOST_OF_TYPE = 16;
   private static final int MOST_BYTES_OF_TYPE = 2 << 20;
   private static final int MOST_TYPES = 2_000;
   private static final int MOST_BYTES = 16 << 20;

@@ -197,7 +197,7 @@ final class AccessFilter {
     if (local != null) {
       local.runtime().type().model().operations().forEach(each -> consider.accept(each.name(), each.formerly()));
     } else if (type != null) {
-      router.actors().classes().schemas().of(type).forEach(schema -> schema.operations()
+      router.extension().classes().schemasOf(type).forEach(schema -> schema.operations()
           .forEach((present, each) -> consider.accept(present, each.formerly())));
     }
     return user.denied(name, type, operation, names);

@@ -1,6 +1,5 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.state.StateCalls;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -69,8 +68,8 @@ public final class Acts {
 
   private static boolean isAct(String operation) {
     return switch (operation) {
-      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND,
-          StateCalls.MEND_ENTRY, StateCalls.REVERT, StateCalls.UNDO, StateCalls.HOLD, StateCalls.FREE_KEYS -> true;
+      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", "$mend", "$mend_entry",
+          "$revert", "$undo", "$hold", "$free_keys" -> true;
       default -> false;
     };
   }

@@ -1,23 +1,19 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.outbox.PausedTasks;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.objects.PauseRegistry;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
-import io.holdfast.model.CallData;
-import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.reference.PassedRights;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.PoolHost;
 import io.holdfast.object.reference.ReferenceHost;
-import io.holdfast.value.DictValue;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -26,18 +22,21 @@ import org.jetbrains.annotations.ApiStatus;
  * session ends with its lease, and the objects that it called forget its answers.
  */
 @ApiStatus.Internal
-public final class CallingObject implements ObjectClient, PoolHost, Session.Attachment {
+public final class CallingObject implements ObjectClient, Session.Attachment {
   /** After the host has started, the object must come back within this time. */
   private static final long LEASE_MS = 60_000;
 
   private final Router router;
   private final Connections sessions;
+  private final PauseRegistry pauses;
   private final ClientInfo info;
   private final ReferenceHost references;
   private volatile Session session;
   private volatile boolean left;
 
-  public CallingObject(ObjectVerticle object, Router router, Connections sessions, ReferenceHost references) {
+  public CallingObject(ObjectVerticle object, Router router, Connections sessions, ReferenceHost references,
+      PauseRegistry pauses) {
+    this.pauses = pauses;
     this.references = references;
     this.router = router;
     this.sessions = sessions;
@@ -97,49 +96,12 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
 
   @Override
   public boolean pausesSchedules() {
-    return router.actors().pauses().current().has(Pauses.ALL);
-  }
-
-  @Override
-  public boolean pausesTask(String type, String function) {
-    return PausedTasks.include(type, function, router.actors().pauses().current(), router.actors().classes().schemas());
+    return pauses.current().has(Pauses.ALL);
   }
 
   @Override
   public PoolHost poolHost() {
-    return this;
-  }
-
-  @Override
-  public Future<Value> read(CallData question) {
-    return router.read(question);
-  }
-
-  @Override
-  public Future<Value> callActor(CallData data) {
-    PromisedCall call = new PromisedCall(data);
-    router.call(call);
-    return call.answer();
-  }
-
-  @Override
-  public Value schemas(String type) {
-    return Value.list(router.actors().schemas().known(type));
-  }
-
-  @Override
-  public Future<Void> publish(DictValue types) {
-    return router.actors().offered().publish(types);
-  }
-
-  @Override
-  public boolean isRollingBack(String type) {
-    return router.actors().classes().storedVersion(type) > 0;
-  }
-
-  @Override
-  public Future<?> admitWorker(String type, Long fingerprint) {
-    return router.actors().migrations().admit(type, fingerprint);
+    return router.extension().poolHost().orElseGet(ObjectClient.super::poolHost);
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Principal;
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.host.StateService;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.session.Session;
@@ -16,8 +12,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.vertx.core.Future;
-import java.util.List;
-import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -76,40 +70,13 @@ public record HostCall(Call call, Principal user, Session session, boolean alone
     return actor;
   }
 
-  /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
-  public List<String> readable(String prefix) {
-    List<String> patterns = user.readable(StateService.typeOf(prefix), WATCH);
-    if (StateService.ranges(prefix, patterns).isEmpty()) {
-      throw user.denied(prefix, WATCH);
-    }
-    return patterns;
-  }
-
-  /** Whether the user may call the operation on any actor of the type. */
-  public boolean mayOnSome(String type, String operation, boolean reads) {
-    return !StateService.ranges(type + "/", user.callable(type, operation, reads)).isEmpty();
-  }
-
-  public boolean mayWatchSome(String type) {
-    return mayOnSome(type, WATCH, true);
-  }
-
-  /** Runs the task if this host leads the actor. Otherwise its leader gets this call, perhaps twice. */
-  public <T> Future<T> atLeader(HostedActors actors, String actor, Function<ActorTable, Future<T>> task) {
-    String type = HostService.typeOfActor(actor);
-    if (!directory.decides(actor)) {
-      return askOwner(actor, call.operation(), arguments());
-    }
-    ActorTable table = actors.tableOf(actor);
-    if (table == null) {
-      throw new NoSuchObject("'" + HoldfastException.shortened(actor) + "' is no actor: "
-          + actors.classes().missing(type));
-    }
-    return task.apply(table);
+  /** Has the leader of the name's partition run this call, perhaps twice. */
+  public <T> Future<T> passToOwner(String name) {
+    return askOwner(name, call.operation(), arguments());
   }
 
   /** Has another node run this call, for itself alone. */
-  public <T> Future<T> passTo(String node) {
+  <T> Future<T> passTo(String node) {
     return ask(node, call.operation(), arguments());
   }
 
@@ -119,7 +86,7 @@ public record HostCall(Call call, Principal user, Session session, boolean alone
 
   /** Has the leader of the name's partition run an operation. It must be harmless to run it twice. */
   @SuppressWarnings("unchecked") // the model knows the result's type
-  public <T> Future<T> askOwner(String name, String operation, Object... arguments) {
+  <T> Future<T> askOwner(String name, String operation, Object... arguments) {
     OperationModel model = HostService.MODEL.operation(operation);
     return alone ? Future.failedFuture(NodeLink.ELSEWHERE)
         : directory.askLeader(name, data(model, arguments)).map(result -> (T) model.resultObject(result));

@@ -1,9 +1,8 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.actor.host.NotesForClients;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.NodeLink;
@@ -35,22 +34,33 @@ public final class HostService {
   private record ServiceMethod(Object service, Method method) {
   }
 
+  /** A service whose results depend on what the client can read. */
+  public interface ResultFilter {
+    Value shown(Call call, String operation, Value result);
+  }
+
   private final Map<String, ServiceMethod> methods = new HashMap<>();
 
   /** @throws IllegalArgumentException unless the services have exactly one fitting method for each operation */
   public HostService(Object... services) {
+    this(List.of(services), true);
+  }
+
+  /** @param hasAll false without an extension, which has some of the operations */
+  public HostService(List<Object> services, boolean hasAll) {
     for (Object service : services) {
       operationsOf(service.getClass()).forEach((name, method) -> add(service, method, MODEL.operation(name)));
     }
     List<String> missing = MODEL.operations().stream().map(OperationModel::name)
         .filter(name -> !methods.containsKey(name)).toList();
-    if (!missing.isEmpty()) {
+    if (hasAll && !missing.isEmpty()) {
       throw new IllegalArgumentException("no service declares " + missing + "; mark a method for each with @Needs");
     }
   }
 
   public static Map<String, Method> operationsOf(Class<?> service) {
     return Stream.of(service.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Needs.class))
+        .peek(method -> method.setAccessible(true))
         .collect(Collectors.toMap(method -> Names.snakeCase(method.getName()), method -> method));
   }
 
@@ -67,23 +77,27 @@ public final class HostService {
   }
 
   /** Runs a call of the host itself. */
-  void run(HostCall asked, ActorClasses classes) {
+  void run(HostCall asked) {
     Call call = asked.call();
     OperationModel operation;
+    ServiceMethod target;
     Future<?> future;
     try {
       if (call.guard() != null) {
         throw new BadArguments("the host's own operations cannot be guarded by a lock; only calls on objects can");
       }
       operation = MODEL.operation(call.operation());
-      ServiceMethod target = methods.get(operation.name());
+      target = methods.get(operation.name());
+      if (target == null) {
+        throw new NoSuchOperation(operation.name() + " is for actors, which this host was built without; ask another");
+      }
       future = runIfPermitted(target.service, target.method, asked, operation.name(), operation.bind(call.arguments()));
     } catch (Throwable e) {
       call.fail(Call.errorOf(e));
       return;
     }
-    NotesForClients notes = new NotesForClients(call, classes);
-    future.onSuccess(result -> call.succeed(notes.shown(operation.name(), operation.resultValue(result))));
+    future.onSuccess(result -> call.succeed(target.service instanceof ResultFilter filter
+        ? filter.shown(call, operation.name(), operation.resultValue(result)) : operation.resultValue(result)));
     future.onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
         remote.notHere(null); // the caller asks the next owner

@@ -1,7 +1,5 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.Listed;
@@ -9,6 +7,8 @@ import io.holdfast.host.HostOperations.Page;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.OnDemandObjects;
+import io.holdfast.host.objects.OnDemandTable;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.JavaValues;
@@ -48,7 +48,7 @@ final class Listing {
   }
 
   private final LocalObjects objects;
-  private final HostedActors actors;
+  private final OnDemandObjects extension;
   private final Directory directory;
   private final Clock clock;
 
@@ -57,9 +57,9 @@ final class Listing {
   private record ListObjects(Value query) implements Message<Value> {
   }
 
-  Listing(LocalObjects objects, HostedActors actors, Directory directory, Clock clock) {
+  Listing(LocalObjects objects, OnDemandObjects extension, Directory directory, Clock clock) {
     this.objects = objects;
-    this.actors = actors;
+    this.extension = extension;
     this.directory = directory;
     this.clock = clock;
     directory.answer(ListObjects.class, (from, said) -> durablyHere(JavaValues.toJava(said.query, Query.class))
@@ -111,9 +111,9 @@ final class Listing {
   }
 
   Future<Part> here(Query query) {
-    Map<Integer, ActorTable> led = new TreeMap<>(); // a table lasts for one term
+    Map<Integer, OnDemandTable> led = new TreeMap<>(); // a table lasts for one term
     boolean isDivided = directory.layout().isDivided();
-    IntStream.range(0, directory.layout().count()).forEach(partition -> actors.tableOf(partition)
+    IntStream.range(0, directory.layout().count()).forEach(partition -> extension.tableOf(partition)
         .filter(table -> !isDivided || directory.leads(partition)).ifPresent(table -> led.put(partition, table)));
     String from = query.after.compareTo(query.prefix) > 0 ? query.after : query.prefix;
     boolean inclusive = !from.equals(query.after);
@@ -132,7 +132,7 @@ final class Listing {
     }
     return Future.all(pages).map(all -> new Part(merge(all.list(), query.limit), led.keySet().stream()
         .filter(partition -> directory.leads(partition)
-            && actors.tableOf(partition).orElse(null) == led.get(partition)).toList()));
+            && extension.tableOf(partition).orElse(null) == led.get(partition)).toList()));
   }
 
   /** @param shown gives null for what is not listed */

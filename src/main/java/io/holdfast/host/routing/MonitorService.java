@@ -8,6 +8,7 @@ import io.holdfast.host.cluster.Peer;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -21,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** Shows how this host is and who uses it, ends sessions, and reloads the settings. */
 @ApiStatus.Internal
 public record MonitorService(HostOptions settings, LocalObjects objects, Directory directory, HostOverview overview,
-    Supplier<Stats> stats) {
+    OnDemandObjects extension, Supplier<Stats> stats) {
 
   @Needs(Right.HOST_READS)
   Future<DictValue> status(HostCall asked) {
@@ -34,7 +35,16 @@ public record MonitorService(HostOptions settings, LocalObjects objects, Directo
 
   @Needs(Right.HOST_READS)
   Future<Stats> stats(HostCall asked) {
-    return Future.succeededFuture(stats.get());
+    return Future.succeededFuture(withExtension(stats.get()));
+  }
+
+  /** The statistics with actors among the objects. A meter does not count them: most are never loaded. */
+  private Stats withExtension(Stats metered) {
+    Map<Value, Value> byType = new LinkedHashMap<>(metered.objects().entries());
+    extension.use().stream().filter(use -> use.actors() > 0)
+        .forEach(use -> byType.put(Value.of(use.type()), Value.of(use.actors())));
+    return new Stats(metered.node(), metered.uptimeMs(), new DictValue(byType), metered.sessions(),
+        metered.entrances(), metered.operations());
   }
 
   @Needs(Right.HOST_READS)

@@ -1,7 +1,6 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
-import io.holdfast.actor.host.HostedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -24,6 +23,8 @@ import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.ObjectPlaces;
+import io.holdfast.host.objects.OnDemandNames;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.objects.WorkerObject;
@@ -48,6 +49,7 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -65,6 +67,7 @@ public final class ObjectService {
   private static final String ANONYMOUS_PREFIX = "~";
   /** Classes of every Python worker whose objects run functions that callers send. */
   private static final Set<String> RUN_CODE = Set.of("Pool", "Barrier");
+  private static final String ABORT = "abort_operation";
   private static final int TRIES = 5;
   /** The programs of a cluster start at different speeds. A call waits as long for a leader. */
   private static final long LEADERS_CLASS_WAIT_MS = 30_000;
@@ -73,7 +76,7 @@ public final class ObjectService {
   private final HostOptions settings;
   private final KnownTypes types;
   private final LocalObjects objects;
-  private final HostedActors actors;
+  private final OnDemandObjects extension;
   private final Directory directory;
   private final Supplier<String> ids;
   private final StandIns standIns;
@@ -84,7 +87,7 @@ public final class ObjectService {
   private final RecipeObjects recipeObjects;
 
   /** @param ids makes unguessable ids */
-  public ObjectService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
+  public ObjectService(HostOptions settings, KnownTypes types, LocalObjects objects, OnDemandObjects extension,
       Directory directory, Supplier<String> ids, StandIns standIns, HostOverview overview, Scheduler clock,
       RecipeObjects recipeObjects) {
     this.recipeObjects = recipeObjects;
@@ -92,19 +95,19 @@ public final class ObjectService {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
-    this.actors = actors;
+    this.extension = extension;
     this.directory = directory;
     this.ids = ids;
     this.standIns = standIns;
     this.overview = overview;
-    listing = new Listing(objects, actors, directory, clock);
+    listing = new Listing(objects, extension, directory, clock);
     ofHost = HostCall.trusted(directory, false);
   }
 
   /** What objects of that type can do; null when the type is not known here. */
   public TypeModel model(String type) {
     ObjectType known = types.find(type);
-    return known == null ? actors.classes().model(type) : known.model();
+    return known == null ? extension.classes().model(type) : known.model();
   }
 
   /** What the singleton or durable object of this name can do; null unless it is deployed here. */
@@ -116,7 +119,7 @@ public final class ObjectService {
   /** The same of an object that was found. A type of actors may have the name of another type. */
   TypeModel model(Created found) {
     TypeModel ofRecipe = modelOfRecipe(found.name());
-    return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type())
+    return found.incarnation() == CallTarget.ANY ? extension.classes().model(found.type())
         : ofRecipe != null && ofRecipe.name().equals(found.type()) ? ofRecipe : model(found.type());
   }
 
@@ -179,11 +182,11 @@ public final class ObjectService {
         return retry(TRIES, () -> createElsewhere(asked, type, name, options, known, classWaitEndMs));
       }
       boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
-      boolean isReserved = isFree && name.isPresent() && actors.reserves(name.get());
+      boolean isReserved = isFree && name.isPresent() && extension.reserves(name.get());
       if (isReserved && !type.equals(ActorNames.type(name.get()))) {
-        throw HostedActors.isReserved(name.get());
-      } else if (isReserved || isFree && known == null && actors.classes().model(type) != null) {
-        return Future.succeededFuture(HostedActors.created(type, name, CreateOptions.of(type, options).own()));
+        throw OnDemandNames.isReserved(name.get());
+      } else if (isReserved || isFree && known == null && extension.classes().model(type) != null) {
+        return Future.succeededFuture(OnDemandNames.created(type, name, CreateOptions.of(type, options).own()));
       } else if (known == null || !isFree && known.lacksOptions(options)) { // only a new object needs them
         CreateOptions wanted = CreateOptions.of(type, options);
         return retry(TRIES, () -> ofOtherType(asked, type, name, wanted));
@@ -286,8 +289,8 @@ public final class ObjectService {
       return Future.failedFuture(new BadArguments("'" + name
           + "' cannot be deployed here, because this node owns no objects; start its host "
           + "without callsOnly(), or deploy on another node"));
-    } else if (name != null && actors.reserves(name)) {
-      return Future.failedFuture(HostedActors.isReserved(name));
+    } else if (name != null && extension.reserves(name)) {
+      return Future.failedFuture(OnDemandNames.isReserved(name));
     }
     return Future.succeededFuture(name).map(Names::requireValid).compose(valid -> claim(name,
         () -> keptHere(objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null)),
@@ -428,10 +431,10 @@ public final class ObjectService {
 
   private Future<Created> findElsewhere(HostCall asked, String name, boolean led) {
     return objects.whenGone(name).compose(gone -> {
-      if (directory.decides(name) && actors.tableOf(name) != null) {
-        return Future.succeededFuture(HostedActors.found(name));
+      if (directory.decides(name) && extension.tableOf(name) != null) {
+        return Future.succeededFuture(OnDemandNames.found(name));
       }
-      NoSuchObject unknownType = actors.unknownType(name);
+      NoSuchObject unknownType = extension.unknownType(name);
       Optional<String> at = directory.placeOf(name);
       if (led && at.isEmpty() && (recipeObjects.makeNow(name) || recipeObjects.isExpected(name))) {
         return pause().compose(paused -> findNow(asked, name));
@@ -455,6 +458,24 @@ public final class ObjectService {
     }
   }
 
+  /** For a plain object, only a permission without types counts, because this host may not know its type. */
+  @Needs(Right.OWN_CHECK)
+  Future<Optional<String>> abortOperation(HostCall asked, String name) {
+    asked.require(name, Objects.requireNonNullElse(ActorNames.type(name), ""), ABORT, false);
+    ObjectVerticle object = objects.running(name);
+    if (object != null && (!object.lasts() || directory.decides(name))) {
+      return object.abort();
+    } else if (!directory.decides(name)) {
+      return asked.askOwner(name, ABORT, name);
+    }
+    Optional<String> node = directory.placeOf(name).filter(place -> !place.equals(directory.nodeId()));
+    if (node.isEmpty() && ActorNames.type(name) == null) {
+      throw new BadArguments("'" + HoldfastException.shortened(name) + "' is not the name of an actor, nor of an "
+          + "object; write TYPE/KEY for an actor");
+    }
+    return node.isPresent() ? asked.passTo(node.get()) : extension.abort(name);
+  }
+
   // ---------------------------------------------------------------- list and types
 
   @Needs(Right.OWN_CHECK)
@@ -472,7 +493,7 @@ public final class ObjectService {
     List<TypeInfo> own = types.sorted().stream().map(type -> new TypeInfo(type.name(), type.model().doc(),
         type.options().stream().map(o -> new TypeOption(o.name(), o.expects(), o.absent() == null)).toList(),
         type.model().operations().stream().map(OperationModel::name).sorted().toList())).toList();
-    List<TypeInfo> ofActors = actors.classes().models().stream().map(model -> new TypeInfo(model.name(),
+    List<TypeInfo> ofActors = extension.classes().models().stream().map(model -> new TypeInfo(model.name(),
         ("Actors, called by the names " + model.name() + "/KEY. " + model.doc()).strip(), List.of(),
         model.operations().stream().map(OperationModel::name).sorted().toList())).toList();
     return standIns.types().map(offered -> Stream.concat(Stream.concat(own.stream(), ofActors.stream()),

@@ -1,18 +1,15 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Principal;
-import io.holdfast.actor.host.HostedActors;
-import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.run.AskCall;
-import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
+import io.holdfast.host.objects.OnDemandNames;
+import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledger;
@@ -54,7 +51,7 @@ public final class Router implements Routes {
   private static final long ARRIVAL_POLL_MS = 10;
 
   private final LocalObjects objects;
-  private final HostedActors actors;
+  private final OnDemandObjects extension;
   private final Directory directory;
   private final ObjectService host;
   private final HostService operations;
@@ -69,11 +66,11 @@ public final class Router implements Routes {
   private volatile boolean parksOutsideCalls;
   private final List<Call> parked = new ArrayList<>(); // guarded by itself
 
-  public Router(LocalObjects objects, HostedActors actors, Directory directory, ObjectService host,
+  public Router(LocalObjects objects, OnDemandObjects extension, Directory directory, ObjectService host,
       HostService operations, Connections sessions, Ledgers ledgers, AuditLog audit) {
     this.ledgers = ledgers;
     this.audit = audit;
-    this.actors = actors;
+    this.extension = extension;
     this.sessions = sessions;
     this.objects = objects;
     this.directory = directory;
@@ -265,12 +262,12 @@ public final class Router implements Routes {
       return true;
     }
     if (name.isEmpty()) {
-      operations.run(asked.of(call), actors().classes());
+      operations.run(asked.of(call));
       return true;
     }
     LocalObject beingMade = objects.entry(name);
     if (beingMade == null) {
-      return host.recipeObjects().makeNow(name) ? callHere(call, asked) : callActor(call);
+      return host.recipeObjects().makeNow(name) ? callHere(call, asked) : extension.call(call);
     } else if (beingMade.lasts && !directory.tryTake(call)) {
       return false;
     }
@@ -292,36 +289,8 @@ public final class Router implements Routes {
     return isRepeated;
   }
 
-  /** @return false if the name is no actor's, or another host runs the actors */
-  private boolean callActor(Call call) {
-    String name = call.target().name();
-    ActorTable table = actors.tableOf(name);
-    if (table == null) {
-      NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? actors.unknownType(name) : null;
-      if (unknown != null) {
-        objects.whenGone(name).onComplete(gone ->
-            call.fail(gone.succeeded() ? unknown : Missing.of(call.target(), gone.cause())));
-      }
-      return unknown != null;
-    } else if (!directory.tryTake(call)) {
-      return false;
-    } else if (!refusesAsStale(call)) {
-      table.sessions().admit(call, () -> actors.call(table, call));
-    }
-    return true;
-  }
-
-  /** The present leader sends the message itself, or has done so. */
-  private boolean refusesAsStale(Call call) {
-    boolean isStale = actors.isStale(call);
-    if (isStale) {
-      call.fail(new Unavailable(call + " did not run: it is a message that an earlier leader has sent"));
-    }
-    return isStale;
-  }
-
   private void dispatch(Call call, ObjectVerticle object) {
-    if (object.lasts() && refusesAsStale(call)) {
+    if (object.lasts() && extension.refusesAsStale(call)) {
       return;
     }
     Call turn;
@@ -344,8 +313,8 @@ public final class Router implements Routes {
   private Future<ObjectVerticle> besides(ObjectVerticle first, CallTarget other) {
     String name = other.name();
     LocalObject entry = objects.entry(name);
-    if (entry == null && actors.reserves(name)) {
-      return Future.failedFuture(FactObject.refusalOfBatch(name));
+    if (entry == null && extension.reserves(name)) {
+      return Future.failedFuture(OnDemandNames.refusalOfBatch(name));
     } else if (!Objects.equals(directory.layout().keyOf(name), directory.layout().keyOf(first.runtime().name()))) {
       return Future.failedFuture(new BadArguments("'" + first.runtime().name() + "' and '" + name + "' are not bound "
           + "to be in the same partition, so they cannot be in one batch; let both names begin with the same {tag}, or "
@@ -370,7 +339,7 @@ public final class Router implements Routes {
       operation = operation != null ? operation : ObjectOperations.MODEL.find(question.operation());
       operation = operation != null || model == null ? operation : model.operation(question.operation());
       if (operation == null || !operation.reads()) {
-        throw AskCall.changes(question);
+        throw Routes.refusalOfRead(question);
       }
       PromisedCall call = new PromisedCall(question.withIncarnation(found.incarnation()));
       call(call);
@@ -383,11 +352,11 @@ public final class Router implements Routes {
     LocalObject entry = objects.entry(name);
     ObjectVerticle object = entry == null ? null : entry.verticle;
     String actor = entry == null ? ActorNames.type(name) : null;
-    return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
+    return object != null ? object.runtime().type().model() : actor == null ? null : extension.classes().model(actor);
   }
 
-  HostedActors actors() {
-    return actors;
+  OnDemandObjects extension() {
+    return extension;
   }
 
   /** Starts to accept calls, after the journal was read. */
@@ -406,7 +375,7 @@ public final class Router implements Routes {
   private boolean parks(Call call) {
     String name = call.target().name();
     String type = ActorNames.type(name);
-    boolean runsHere = type != null && directory.decides(name) && actors.classes().deployed().containsKey(type);
+    boolean runsHere = type != null && directory.decides(name) && extension.classes().deployed().containsKey(type);
     synchronized (parked) {
       return runsHere && !closed && parked.add(call);
     }

@@ -2,6 +2,7 @@ package io.holdfast.journal.snapshot;
 
 import io.holdfast.journal.FilePin;
 import io.holdfast.journal.HeapTooSmall;
+import io.holdfast.journal.MissingExtension;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.files.CheckpointIndex;
@@ -165,6 +166,8 @@ public final class Checkpoints {
     } catch (HeapTooSmall e) {
       deleteUnlessNeeded(); // with a smaller heap than before, a replay keeps less in it
       throw e;
+    } catch (MissingExtension e) {
+      throw e; // the right program can use the checkpoint
     } catch (IOException | RuntimeException e) {
       if (!deleteUnlessNeeded()) {
         log.error("the checkpoint in {} cannot be used, because {}. It is kept, because the journal is damaged: if you "
@@ -230,7 +233,7 @@ public final class Checkpoints {
       costBytes = costOf(finished);
       bytes.set(0);
       entries.set(0);
-    } catch (HeapTooSmall e) {
+    } catch (HeapTooSmall | MissingExtension e) {
       throw e;
     } catch (IOException | RuntimeException e) {
       replica.begin();

@@ -101,7 +101,7 @@ public final class ActorAudit {
   }
 
   private static HostedActors actorsOf(Host host) {
-    return field(host, "actors");
+    return field(host, "extension");
   }
 
   private void auditTimer(ActorCell cell) {

@@ -1,0 +1,45 @@
+package io.holdfast.actor.host;
+
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.StateNumbers;
+import io.holdfast.actor.store.StoredActor;
+import io.holdfast.host.objects.Extension;
+import io.holdfast.host.objects.OnDemandObjects;
+import io.holdfast.host.objects.ReplayedTable;
+import io.holdfast.journal.DiskJournal.Surroundings;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.quota.QuotaAccount;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a host, or a tool that reads a journal, gets of actors. */
+@ApiStatus.Internal
+public final class ActorExtension implements Extension {
+  @Override
+  public Optional<ObjectType> storedType() {
+    return Optional.of(StoredActor.type());
+  }
+
+  @Override
+  public ReplayedTable replay(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
+      Map<QuotaAccount, Predicate<String>> quotas) {
+    return new ReplayedActors(mayRepeat, layout, ActorDisk.of(journal), quotas);
+  }
+
+  @Override
+  public byte[] withNumber(byte[] fact, long number) {
+    return StateNumbers.withNumber(fact, number);
+  }
+
+  @Override
+  public OnDemandObjects join(Surroundings host) {
+    return new HostedActors(host);
+  }
+}

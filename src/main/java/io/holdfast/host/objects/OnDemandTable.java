@@ -1,0 +1,53 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.host.session.SessionMessages.DeliveredMessages;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.object.Clock;
+import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A table that this host serves, for one term. Futures complete on any thread. */
+@ApiStatus.Internal
+public interface OnDemandTable extends LogTable {
+  /** At least so many names from this one on, in order, each with its object as a listing shows it, or with null. */
+  default Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int most) {
+    return Future.succeededFuture(Collections.emptyIterator());
+  }
+
+  /** As {@link #from}, of the objects in the heap. */
+  default Iterator<Map.Entry<String, Made>> inHeapFrom(String name, boolean inclusive) {
+    return Collections.emptyIterator();
+  }
+
+  default boolean hasAnyOf(String type) {
+    return false;
+  }
+
+  /** A sentence for each type that this host cannot run. */
+  default List<String> problems() {
+    return List.of();
+  }
+
+  /** See {@link Replica#rebuildFiles}. */
+  default void rebuildFiles(Replica.StoredRecords journal) {
+  }
+
+  /** See {@link Replica#rewriteFiles}. */
+  default void rewriteFiles(Replica.StoredRecords journal) {
+  }
+
+  /** Before an erasure: tells the log of the objects that have deleted themselves. */
+  default Future<?> removeDeleted() {
+    return Future.succeededFuture();
+  }
+
+  /** Which of its messages with a lower number it will not send again. */
+  default Future<DeliveredMessages> deliveredBelow(long bound, Clock clock) {
+    return Future.succeededFuture(new DeliveredMessages(bound, List.of(), true));
+  }
+}
