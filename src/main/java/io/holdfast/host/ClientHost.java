@@ -44,7 +44,7 @@ public final class ClientHost {
 
   void seek() {
     slot.inTurn(() -> Host.of(vertx).map(host -> {
-      host.ready().onComplete(serving);
+      host.life.ready.future().onComplete(serving);
       return Future.<Void>succeededFuture();
     }).orElseGet(this::startOwn)).onFailure(serving::tryFail);
   }
@@ -57,9 +57,9 @@ public final class ClientHost {
       synchronized (this) {
         own = host;
       }
-      host.sayIfItWaits(searched::tryComplete);
-      host.ready().onComplete(started -> settle(host));
-      return host.joined().otherwiseEmpty();
+      host.life.sayIfItWaits(searched::tryComplete);
+      host.life.ready.future().onComplete(started -> settle(host));
+      return host.life.joined.future().otherwiseEmpty();
     });
   }
 
@@ -70,7 +70,8 @@ public final class ClientHost {
       }
       isOwnInUse = true;
     }
-    host.ready().recover(failure -> Host.of(vertx).orElse(host).ready()).onComplete(serving); // another was faster
+    host.life.ready.future().recover(failure -> Host.of(vertx).orElse(host).life.ready.future())
+        .onComplete(serving); // another was faster
   }
 
   Future<Void> stopIfUnused() {

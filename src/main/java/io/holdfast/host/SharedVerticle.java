@@ -314,7 +314,7 @@ public final class SharedVerticle implements Deployable {
       return RecipeDeployment.deploy(recipe, rules, (ContextInternal) context);
     }
     return Host.start(context.owner(), new HostOptions()).compose(host ->
-        deployment.deploy(host, context, this).onSuccess(made -> host.ofVerticles().endWithVerticles(name)));
+        deployment.deploy(host, context, this).onSuccess(made -> host.parts.ofVerticles.endWithVerticles(name)));
   }
 
   @Override

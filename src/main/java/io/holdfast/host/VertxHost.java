@@ -101,7 +101,7 @@ public final class VertxHost implements Shareable {
   private Future<Host> findOrStart(HostOptions options, Supplier<Future<Host>> start) {
     Future<Optional<Host>> ofClients = options.isCallsOnly() ? Future.succeededFuture(Optional.empty()) : makeWay();
     return ofClients.compose(inUse -> inUse.isPresent() ? inUse.get().takeOver(options)
-        : outsideVerticles(() -> host().map(running -> running.sharedWith(options)).orElseGet(start)));
+        : outsideVerticles(() -> host().map(running -> running.life.sharedWith(options)).orElseGet(start)));
   }
 
   /** Runs a start after the earlier ones. */
@@ -159,10 +159,10 @@ public final class VertxHost implements Shareable {
    */
   public Optional<Supplier<Future<?>>> setGuestAside() {
     ClientHost ofGuest = clients.get();
-    return ofClients().filter(Host::isGuest).map(guest -> {
-      guest.stepAside();
+    return ofClients().filter(host -> host.life.isGuest()).map(guest -> {
+      guest.life.stepAside();
       return () -> {
-        if (!guest.stepBack()) {
+        if (!guest.life.stepBack()) {
           return guest.stop();
         }
         clients.set(ofGuest);
@@ -174,7 +174,7 @@ public final class VertxHost implements Shareable {
   /** The host, if a client has started it and nobody has taken it over. */
   Optional<Host> ofClients() {
     return Optional.ofNullable(clients.get()).flatMap(waiting -> host().filter(waiting::owns))
-        .filter(Host::isCallsOnly);
+        .filter(host -> host.parts.isCallsOnly());
   }
 
   // ---------------------------------------------------------------- verticles that share a server

@@ -4,12 +4,12 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
+import io.holdfast.host.HostInside;
 import io.holdfast.host.HostOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Objects without a name end when nobody calls them, but not while the program that made them is connected. */
 class AnonymousObjectsTest extends BridgeHost {
@@ -27,8 +27,7 @@ class AnonymousObjectsTest extends BridgeHost {
 
   @Test
   void theyStayWhileTheirMakerIsConnected() throws Exception {
-    HostOptions options = (HostOptions) ReflectionSupport.tryToReadFieldValue(Host.class.getDeclaredField("options"),
-        host()).get();
+    HostOptions options = HostInside.options(host());
     options.setAnonymousIdleMs(Integer.MAX_VALUE); // a busy machine may need longer than IDLE_MS to create an object
     RawClient stays = client();
     String kept = make(stays);

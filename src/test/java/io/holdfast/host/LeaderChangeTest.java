@@ -5,8 +5,6 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.objects.Directory;
-import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -16,7 +14,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,7 +61,7 @@ class LeaderChangeTest {
     await(TestCall.call(second, "hits", "add", 1), "a call at the next leader");
     until("it knows all names", () -> TestCall.call(second, "nothing", "get").failed());
     TestCall late = new TestCall("hits", "add", Caller.anonymous(), Call.NO_DEADLINE, 1);
-    part(second, Directory.class).call(late);
+    second.parts.directory.call(late);
     assertThat(await(late.answer(), "the late call")).isEqualTo(Value.of(2));
   }
 
@@ -76,7 +73,7 @@ class LeaderChangeTest {
     Host leader = first.has("jobs") ? first : second;
     SharedObjects client = await(SharedObjects.connect(leader.vertx()), "a client");
     await(client.queue("jobs").put(Value.of("the first job")), "a job");
-    WeakReference<Object> old = new WeakReference<>(part(leader, LocalObjects.class).running("jobs").runtime());
+    WeakReference<Object> old = new WeakReference<>(leader.parts.objects.running("jobs").runtime());
     await((leader == first ? second : first).stop(), "the loss of the quorum");
     client.queue("jobs").put(Value.of("a job that finds no quorum"));
     until("it steps down", () -> !leader.has("jobs"));
@@ -85,15 +82,5 @@ class LeaderChangeTest {
       System.gc();
     }
     assertThat(old.refersTo(null)).as("the queue of the former term is collected").isTrue();
-  }
-
-  private static <T> T part(Host host, Class<T> type) throws IllegalAccessException {
-    for (Field field : Host.class.getDeclaredFields()) {
-      if (field.getType() == type) {
-        field.setAccessible(true);
-        return type.cast(field.get(host));
-      }
-    }
-    throw new AssertionError("a host has no " + type);
   }
 }

@@ -94,7 +94,7 @@ public final class HostedActors implements OnDemandObjects {
   HostedActors(Extension.Surroundings host) {
     router = host.router();
     classes = ActorClasses.of(host.vertx());
-    loops = Loop.allOf(host.vertx(), host.services().time());
+    loops = Loop.allOf(host.vertx(), host.objects().services().time());
     objects = host.objects();
     directory = host.directory();
     clock = host.clock();

@@ -120,9 +120,9 @@ public final class HostOverview {
   }
 
   /** @param refusal says why calls that write are refused now; null if they are not */
-  public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
-      LocalObjects objects, OnDemandObjects extension, PauseRegistry pauses, Connections sessions, SessionLedger ledger,
-      CallRates rates, Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
+  public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, LocalObjects objects,
+      OnDemandObjects extension, PauseRegistry pauses, Connections sessions, SessionLedger ledger, CallRates rates,
+      Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
       Supplier<List<BackupStatus>> backups, HostCertificates certificates) {
     this.certificates = certificates;
     this.backups = backups;
@@ -134,7 +134,7 @@ public final class HostOverview {
     this.clock = clock;
     this.options = options;
     this.directory = directory;
-    this.inUse = inUse;
+    inUse = objects.services().inUse();
     this.objects = objects;
     this.sessions = sessions;
     this.rates = rates;

@@ -6,7 +6,6 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectType;
-import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
 import io.vertx.core.Vertx;
@@ -31,8 +30,8 @@ public interface Extension {
   Extension INSTALLED = find();
 
   /** The parts of a host that it may use. The router is made later. */
-  record Surroundings(Vertx vertx, ObjectServices services, LocalObjects objects, Directory directory, Scheduler clock,
-      PauseRegistry pauses, Supplier<Routes> router) {
+  record Surroundings(Vertx vertx, LocalObjects objects, Directory directory, Scheduler clock, PauseRegistry pauses,
+      Supplier<Routes> router) {
   }
 
   /** Not with a {@code ServiceLoader}, whose files get lost in users' fat jars. */

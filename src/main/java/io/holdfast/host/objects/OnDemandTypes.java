@@ -1,7 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.schema.ClassSchema;
 import java.util.List;
 import java.util.Map;

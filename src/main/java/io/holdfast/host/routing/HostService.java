@@ -43,17 +43,16 @@ public final class HostService {
 
   /** @throws IllegalArgumentException unless the services have exactly one fitting method for each operation */
   public HostService(Object... services) {
-    this(List.of(services), true);
+    this(List.of(services), List.of());
   }
 
-  /** @param hasAll false without an extension, which has some of the operations */
-  public HostService(List<Object> services, boolean hasAll) {
-    for (Object service : services) {
-      operationsOf(service.getClass()).forEach((name, method) -> add(service, method, MODEL.operation(name)));
-    }
+  /** @param ofExtension empty without an extension; its operations are then missing */
+  public HostService(List<Object> ofExtension, List<Object> own) {
+    Stream.concat(own.stream(), ofExtension.stream()).forEach(service ->
+        operationsOf(service.getClass()).forEach((name, method) -> add(service, method, MODEL.operation(name))));
     List<String> missing = MODEL.operations().stream().map(OperationModel::name)
         .filter(name -> !methods.containsKey(name)).toList();
-    if (hasAll && !missing.isEmpty()) {
+    if (!ofExtension.isEmpty() && !missing.isEmpty()) {
       throw new IllegalArgumentException("no service declares " + missing + "; mark a method for each with @Needs");
     }
   }

@@ -15,6 +15,7 @@ import io.holdfast.actor.store.IndexRows;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.actor.store.StoreAudit;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostInside;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.quota.QuotaAccount;
@@ -60,8 +61,8 @@ public final class ActorAudit {
     this.isAtRest = isAtRest;
     table = actorsOf(host).tableOf(partition).orElse(null);
     if (table == null) {
-      Partitions partitions = field(host, "partitions");
-      ReplayedActors copy = field(field(partitions.find(partition).orElseThrow(), "replayed"), "actors");
+      Partitions partitions = HostInside.partitions(host);
+      ReplayedActors copy = field(field(partitions.find(partition).orElseThrow(), "replayed"), "table");
       file = copy.file;
       store = StoreAudit.ofFollower(copy);
     } else {
@@ -101,7 +102,7 @@ public final class ActorAudit {
   }
 
   private static HostedActors actorsOf(Host host) {
-    return field(host, "extension");
+    return (HostedActors) HostInside.extension(host);
   }
 
   private void auditTimer(ActorCell cell) {

@@ -39,7 +39,8 @@ class MessageTest {
   /** Hosts of other versions read these. Add a message, or a last component; change nothing else. */
   @Test
   void topicsAndPositionsStay() {
-    assertThat(new ClassFileImporter().importPath("target/classes/io/holdfast/host").stream()
+    assertThat(new ClassFileImporter().importPaths("target/classes/io/holdfast/host",
+        "target/classes/io/holdfast/actor/host").stream()
         .filter(type -> type.isAnnotatedWith(Message.Topic.class)).map(JavaClass::reflect)
         .map(kind -> MessageCodec.topic(kind, 0) + shape(kind) + " "
             + shape(argument(kind.getGenericInterfaces()[0])))
