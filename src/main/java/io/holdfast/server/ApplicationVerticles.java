@@ -3,6 +3,7 @@ package io.holdfast.server;
 import io.holdfast.actor.Actors;
 import io.holdfast.host.Host;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.server.settings.LogLevels;
 import io.holdfast.system.HostPart;
 import io.vertx.core.Future;
@@ -55,8 +56,8 @@ final class ApplicationVerticles {
   }
 
   private static boolean servesCalls(DeploymentContext candidate) {
-    return candidate.deployment().instances().stream()
-        .anyMatch(each -> each instanceof HostPart || each instanceof Actors || each instanceof SharedVerticle);
+    return candidate.deployment().instances().stream().anyMatch(each -> each instanceof HostPart
+        || each instanceof SharedVerticle || Extension.isInstalled() && each instanceof Actors);
   }
 
   private Future<?> undeploy(List<DeploymentContext> deployments) {

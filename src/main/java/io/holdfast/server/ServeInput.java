@@ -53,7 +53,7 @@ public final class ServeInput {
   private final List<Template> templates = new ArrayList<>();
   private final List<ObjectType> builtIn = BuiltInTypes.all();
   private final Map<String, ObjectType> typesByName = new TreeMap<>();
-  private Actors actors = Actors.of();
+  private Optional<Actors> actors = Optional.empty();
   private Optional<ClusterSettings> cluster = Optional.empty();
   private Optional<UsersReload> users = Optional.empty();
 
@@ -107,7 +107,7 @@ public final class ServeInput {
   /** Warns of misspelt permissions, now and whenever the file of users has changed. */
   void watchSpelling(Consumer<String> warn) {
     users.ifPresent(reload -> {
-      PermissionSpelling spelling = new PermissionSpelling(types(), actors.types());
+      PermissionSpelling spelling = new PermissionSpelling(types(), typesOfActors());
       reload.watch(file -> spelling.warnings(file, settings.text(Setting.ACCESS_USERS)).forEach(warn));
     });
   }
@@ -223,16 +223,20 @@ public final class ServeInput {
   }
 
   private void addActors(String name, DeployedClasses classes) {
-    actors = classes.actors(actors, name, settings.source(Setting.ACTORS));
+    actors = Optional.of(classes.actors(actors.orElseGet(Actors::of), name, settings.source(Setting.ACTORS)));
   }
 
   private void addTasks(String text, DeployedClasses classes) {
-    actors = classes.tasks(actors, text, settings.source(Setting.TASKS));
+    actors = Optional.of(classes.tasks(actors.orElseGet(Actors::of), text, settings.source(Setting.TASKS)));
   }
 
   /** The classes of actors. They have been checked. */
-  Actors actors() {
+  Optional<Actors> actors() {
     return actors;
+  }
+
+  private List<String> typesOfActors() {
+    return actors.isEmpty() ? List.of() : actors.get().types();
   }
 
   private void declare(String text) {
@@ -272,7 +276,7 @@ public final class ServeInput {
 
   /** The type of one object is checked when that is made: a worker or another host of the cluster may have it. */
   private void requireTypesOfTemplates() {
-    List<String> ofActors = actors.types();
+    List<String> ofActors = typesOfActors();
     for (Declaration declaration : declared.keySet()) {
       if (typeOf(declaration).isEmpty() && ofActors.contains(declaration.kind())) {
         attempt(() -> requireKey(declaration));
@@ -295,7 +299,7 @@ public final class ServeInput {
   private void requireTypesOfObjects() {
     for (Declaration declaration : declared.keySet()) {
       if (!declaration.isOneObject() || typeOf(declaration).isPresent()
-          || actors.types().contains(declaration.kind())) {
+          || typesOfActors().contains(declaration.kind())) {
         continue;
       }
       if (settings.text(Setting.CLUSTER) == null) {

@@ -1,5 +1,6 @@
 package io.holdfast.server;
 
+import io.holdfast.actor.Actors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -24,6 +25,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -140,7 +142,8 @@ public final class Server {
 
   /** Before the host starts, so that no call finds it without them. */
   private Future<?> deployActors(DeploymentOptions options) {
-    return vertx.deployVerticle(setup.input.actors(), options).map(id -> {
+    Optional<Actors> actors = setup.input.actors();
+    return actors.isEmpty() ? Future.succeededFuture() : vertx.deployVerticle(actors.get(), options).map(id -> {
       toClose.push(() -> new StopSteps().undeploy(vertx, id).done());
       return id;
     });

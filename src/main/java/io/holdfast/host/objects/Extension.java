@@ -43,6 +43,10 @@ public interface Extension {
     }
   }
 
+  static boolean isInstalled() {
+    return INSTALLED.storedType().isPresent();
+  }
+
   static boolean owns(Made made) {
     return made.type().equals(STORED_TYPE);
   }

@@ -2,6 +2,7 @@ package io.holdfast.server.settings;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
@@ -76,7 +77,7 @@ public final class DeployedClasses {
     } else if (!exposedBy.computeIfAbsent(found, first -> exposed).equals(exposed)) {
       throw declaration.refused("the class is also deployed with other methods; name the same ones for each object");
     }
-    if (Actor.class.isAssignableFrom(found)) {
+    if (Extension.isInstalled() && Actor.class.isAssignableFrom(found)) {
       throw declaration.refused("the class is an actor; give it with --actors");
     }
     if (found.isInterface() || found.isEnum() || Modifier.isAbstract(found.getModifiers())) {
