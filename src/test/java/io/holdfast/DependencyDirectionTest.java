@@ -10,10 +10,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.actor.host.ActorExtension;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.kit.Directories;
 import io.holdfast.types.BuiltInTypes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -78,9 +86,9 @@ class DependencyDirectionTest {
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client", "archive", "undo", "testing", "spring")
-        .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
-        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host", "undo", "spring")
+            "client", "archive", "undo", "testing", "spring", "actor")
+        .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host", "actor")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "undo", "spring")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
             "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
@@ -90,7 +98,22 @@ class DependencyDirectionTest {
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object",
             "archive", "undo")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
+        .ignoreDependency(Extension.class, ActorExtension.class)
         .check(CLASSES);
+  }
+
+  /** The compiler copies constants, so the classes alone would not show every use. */
+  @Test
+  void oneFileOfTheCoreNamesActors() throws IOException {
+    List<String> naming = new ArrayList<>();
+    for (String name : List.of("host", "object", "types", "journal", "client", "bridge", "python")) {
+      for (Path file : Directories.walk(Path.of("src/main/java/io/holdfast", name)).toList()) {
+        if (Files.isRegularFile(file) && Files.readString(file).contains("io.holdfast.actor")) {
+          naming.add(name + ": " + file.getFileName());
+        }
+      }
+    }
+    assertThat(naming).containsExactly("host: Extension.java");
   }
 
   @Test

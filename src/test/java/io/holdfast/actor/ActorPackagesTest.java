@@ -1,8 +1,10 @@
 package io.holdfast.actor;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -39,8 +41,15 @@ class ActorPackagesTest {
   void nothingOutsideTheSeamKnowsWhereTheCodeRuns() {
     noClasses().that().resideOutsideOfPackages(ROOT, ROOT + ".java", ROOT + ".scope").should().dependOnClassesThat()
         .resideInAnyPackage(ROOT, ROOT + ".java", ROOT + ".scope").check(CLASSES);
-    noClasses().that().resideOutsideOfPackage(ROOT + ".worker").should()
+    noClasses().that().resideOutsideOfPackages(ROOT + ".worker", ROOT + ".host").should()
         .dependOnClassesThat(resideInAPackage(ROOT + ".worker").or(belongToAnyOf(SharedPool.class))).check(CLASSES);
+  }
+
+  /** The simulation runs this package as a part of the host's core. */
+  @Test
+  void whatJoinsTheHostHasNoTimeButThatOfItsScheduler() {
+    noClasses().that().resideInAPackage(ROOT + ".host").should().accessTargetWhere(target(nameMatching(
+        "nanoTime|currentTimeMillis|now|setTimer|setPeriodic|timeout|randomUUID|executeBlocking"))).check(CLASSES);
   }
 
   @Test
