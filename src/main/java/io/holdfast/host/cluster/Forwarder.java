@@ -27,7 +27,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -46,17 +46,33 @@ import java.util.function.Supplier;
  * has the answers of calls with a request id or an idempotency key. Any other fails with {@code Unknown}. Only the node
  * at which a call has entered does this; the others return the call to it.
  *
- * <p>Callable from any thread, unless a method says otherwise. Calls wait on the core's thread.
+ * <p>A call that cannot go on waits in the queue of its object, for a {@link Reason}. Callable from any thread, unless
+ * a method says otherwise. Any thread may add a call to a queue, but only the core's thread takes one out.
  */
 final class Forwarder {
   /** How long a former leader has to say which of its calls have not run. */
   private static final long FAREWELL_MS = 1_000;
   /** How long a call waits for the next leader, unless its deadline is earlier. */
   private static final long LONGEST_WAIT_MS = 30_000;
+  /** How long calls wait for earlier ones to come back from the node that had their object. It may be paused. */
+  private static final long LONGEST_MOVE_MS = 5_000;
+  private static final long MOVE_POLL_MS = 1;
   private static final long RETRY_MS = 50;
   private static final long INSIST_MS = 500;
   /** One more is refused, unless it may have run or is a {@link Question}. */
   private static final int MOST_WAITING = 100_000;
+
+  private enum Reason {
+    LEADER, // there is none, or earlier calls wait for one; new calls for the leader queue up behind this one
+    PLACE, // it is not known yet where the object is
+    MOVE // the object has moved, and the calls that were sent to its old node come back one by one
+  }
+
+  /** Exists while calls of an object wait, or would have to. Guarded by the forwarder, like {@link #waiting}. */
+  private static final class ObjectQueue {
+    final Set<Trip> calls = new HashSet<>();
+    volatile Future<?> move; // null unless the object moves, which takes at least until this is complete
+  }
 
   private final Leadership leadership;
   private final NodeLink link;
@@ -67,13 +83,13 @@ final class Forwarder {
   private final Supplier<String> whyNoLeader;
   private final Peers peers;
   private final LocalParts local;
-  private final Detours<Trip> detours;
   private final AtomicLong trips = new AtomicLong();
-  private final Map<String, Integer> waitingByObject = new ConcurrentHashMap<>();
-  private final Set<Trip> waiting = new LinkedHashSet<>();
+  private final Map<String, ObjectQueue> queues = new ConcurrentHashMap<>();
+  private volatile int waiting; // how many calls wait for a leader or a place
   /** While it is not 0, new calls for the leader queue up, so that they do not overtake those that wait. */
   private final AtomicInteger ahead = new AtomicInteger();
-  private boolean isSendingOn; // the calls that have waited
+  private boolean isSendingOn; // the calls that have waited for a leader or a place
+  private ObjectQueue following; // whose calls are being sent after their object
   private Trip rerouted; // whose call this node is routing anew
   private boolean willRetry;
   private int holds;
@@ -90,13 +106,6 @@ final class Forwarder {
     this.whyNoLeader = whyNoLeader;
     this.peers = peers;
     this.local = local;
-    detours = new Detours<>(clock, this::hasCallsElsewhere, held -> inOrderOfTheirCallers(held.stream()
-        .sorted(Comparator.comparingLong(trip -> trip.number)).toList()).forEach(Trip::follow));
-  }
-
-  private boolean hasCallsElsewhere(String name) {
-    String place = local.objects().has(name) ? null : places.find(name).orElseGet(leadership::leader);
-    return waitingByObject.containsKey(name) || link.hasCallsElsewhere(name, place);
   }
 
   // ---------------------------------------------------------------- sending
@@ -108,34 +117,42 @@ final class Forwarder {
   /** Sends the call to the node that has its object in memory. */
   void toNode(String node, Call call) {
     String name = call.target().name();
-    if (waitingByObject.containsKey(name) && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
-      new Trip(call).await(true); // behind those that were made while its place was unknown
+    if (queueAhead(name) != null && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
+      new Trip(call).await(Reason.LEADER); // behind those that were made while its place was unknown
       return;
     }
     new Trip(call).send(node, false);
     if (!Names.isAnonymous(name) && !node.equals(places.find(name).orElse(null))) { // it has moved in this instant
-      detours.openIfNeeded(name);
+      moved(name);
     }
   }
 
   /** See {@link Directory#holdsBack}. */
   boolean holdsBack(Call call) {
-    return detours.holds(call.target().name(), () -> new Trip(call));
+    return isMoving(call.target().name()) && new Trip(call).await(Reason.MOVE);
   }
 
-  /** The object has come to the node that {@link ObjectPlaces} names, or is about to come to this one. */
-  void moved(String name, Future<?> running) {
-    if (running.isComplete()) {
-      detours.openIfNeeded(name);
-    } else {
-      detours.open(name, running);
+  /** The object has come to the node that {@link ObjectPlaces} names. New calls must not overtake earlier ones. */
+  void moved(String name) {
+    if (!name.isEmpty() && (queues.containsKey(name) || hasCallsElsewhere(name))) {
+      moves(name, Future.succeededFuture());
     }
+  }
+
+  /** Lets the calls of the object wait until the future is complete, and all earlier ones have come back. */
+  synchronized void moves(String name, Future<?> until) {
+    ObjectQueue queue = queues.computeIfAbsent(name, first -> new ObjectQueue());
+    if (queue.move == null) {
+      long untilMs = clock.nowMs() + LONGEST_MOVE_MS;
+      clock.run(() -> followMove(name, queue, untilMs));
+    }
+    queue.move = queue.move == null || !until.isComplete() ? until : queue.move;
   }
 
   /** See {@link MoveRoutes#departed}. The calls that the object returns were made before any that enter from now on. */
   Future<?> departed(String name, String to, Function<Consumer<Call>, Future<?>> end) {
     Promise<Void> returned = Promise.promise();
-    detours.open(name, returned.future());
+    moves(name, returned.future());
     places.moved(name, leadership.nodeId(), to);
     return end.apply(call -> {
       if (call instanceof NodeCall remote) {
@@ -144,20 +161,18 @@ final class Forwarder {
       }
       Trip trip = new Trip(call);
       trip.number += Long.MIN_VALUE;
-      if (!detours.holds(name, () -> trip)) {
-        trip.follow();
-      }
+      trip.await(Reason.MOVE);
     }).onComplete(over -> returned.complete());
   }
 
   /** Routes the call again in a moment: this node leads, or is about to, and does not know all objects yet. */
   void postpone(Call call) {
-    new Trip(call).await(false);
+    new Trip(call).await(Reason.PLACE);
   }
 
   /** The object is here, but this node has not {@link #tryTake taken} the call. */
   void queueUp(Call call) {
-    new Trip(call).await(true);
+    new Trip(call).await(Reason.LEADER);
   }
 
   /** Has the leader run a call that may run twice. @param name decides its partition; null for this one */
@@ -249,6 +264,52 @@ final class Forwarder {
     return true;
   }
 
+  // ---------------------------------------------------------------- the queues
+
+  /** Returns how many calls wait for a leader or a place. */
+  private synchronized int add(Trip trip, Reason why) {
+    String name = trip.call.target().name();
+    queues.computeIfAbsent(name, first -> new ObjectQueue()).calls.add(trip);
+    trip.reason = why;
+    if (why == Reason.MOVE) {
+      moves(name, Future.succeededFuture()); // the move may have ended in this instant
+      return waiting;
+    }
+    ahead.addAndGet(why == Reason.LEADER ? 1 : 0);
+    return ++waiting;
+  }
+
+  private synchronized void remove(Trip trip) {
+    queues.get(trip.call.target().name()).calls.remove(trip);
+    waiting -= trip.reason == Reason.MOVE ? 0 : 1;
+    trip.reason = null;
+  }
+
+  private synchronized void endIfUnused(String name) {
+    queues.computeIfPresent(name, (same, queue) -> queue.calls.isEmpty() && queue.move == null ? null : queue);
+  }
+
+  private synchronized List<Trip> inOrderOfEntry(Collection<ObjectQueue> from, Predicate<Trip> which) {
+    return from.stream().flatMap(queue -> queue.calls.stream()).filter(which)
+        .sorted(Comparator.comparingLong(trip -> trip.number)).toList();
+  }
+
+  /** Null if the object has no queue, or if this thread is sending its calls after it. */
+  private ObjectQueue queueAhead(String name) {
+    ObjectQueue queue = queues.isEmpty() ? null : queues.get(name);
+    return queue != null && queue == following && clock.isCurrent() ? null : queue;
+  }
+
+  private boolean isMoving(String name) {
+    ObjectQueue queue = queueAhead(name);
+    return queue != null && queue.move != null;
+  }
+
+  private boolean hasCallsElsewhere(String name) {
+    String place = local.objects().has(name) ? null : places.find(name).orElseGet(leadership::leader);
+    return link.hasCallsElsewhere(name, place);
+  }
+
   // ---------------------------------------------------------------- waiting; on the core's thread
 
   /** This node was elected: what the last leader still answers does not count, and is asked again. */
@@ -300,19 +361,47 @@ final class Forwarder {
 
   /** Whether no call waits here. */
   boolean isIdle() {
-    return waiting.isEmpty() && detours.isEmpty();
+    return queues.isEmpty();
   }
 
-  /** Sends the calls on that wait, or ends those that cannot wait any longer. */
+  /** Sends the calls on that wait for a leader or a place, or ends those that cannot wait any longer. */
   void retry() {
-    waiting.stream().filter(Trip::isOver).toList().forEach(trip -> trip.leave(trip::giveUp));
+    Predicate<Trip> retries = trip -> trip.reason != Reason.MOVE;
+    inOrderOfEntry(queues.values(), retries.and(Trip::isOver)).forEach(trip -> trip.leave(trip::giveUp));
     if (leadership.leader() != null && holds == 0) {
-      isSendingOn = true;
-      try {
-        inOrderOfTheirCallers(waiting).forEach(trip -> trip.leave(trip::begin));
-      } finally {
-        isSendingOn = false;
+      sendOn(inOrderOfEntry(queues.values(), retries), null);
+    }
+  }
+
+  /** Sends the calls after their object once all earlier ones have joined them. The move ends when none is left. */
+  private void followMove(String name, ObjectQueue queue, long untilMs) {
+    List<Trip> due;
+    synchronized (this) {
+      if (clock.nowMs() < untilMs && (!queue.move.isComplete() || hasCallsElsewhere(name)
+          || queue.calls.stream().anyMatch(trip -> trip.reason != Reason.MOVE))) {
+        clock.after(MOVE_POLL_MS, () -> followMove(name, queue, untilMs));
+        return;
       }
+      due = inOrderOfEntry(List.of(queue), trip -> trip.reason == Reason.MOVE);
+      if (due.isEmpty()) {
+        queue.move = null;
+        endIfUnused(name);
+        return;
+      }
+    }
+    clock.run(() -> followMove(name, queue, untilMs)); // other threads may add calls meanwhile
+    sendOn(due, queue);
+  }
+
+  /** @param moved the queue of these calls if they follow their object; else null */
+  private void sendOn(List<Trip> due, ObjectQueue moved) {
+    following = moved;
+    isSendingOn = moved == null;
+    try {
+      inOrderOfTheirCallers(due).forEach(trip -> trip.leave(moved == null ? trip::begin : trip::follow));
+    } finally {
+      following = null;
+      isSendingOn = false;
     }
   }
 
@@ -333,7 +422,7 @@ final class Forwarder {
       retry();
       planRetry(false);
     };
-    if (!willRetry && !waiting.isEmpty()) {
+    if (!willRetry && waiting > 0) {
       willRetry = true;
       if (isDue) {
         clock.run(planned);
@@ -354,7 +443,7 @@ final class Forwarder {
     private long untilMs = clock.nowMs() + LONGEST_WAIT_MS;
     private String node; // this and the rest: of the latest attempt
     private boolean isForLeader = true;
-    private int weight; // in the count of those that are ahead
+    private volatile Reason reason; // null unless it is in a queue
     private long sentMs = clock.nowMs();
 
     Trip(Call call) {
@@ -372,20 +461,18 @@ final class Forwarder {
 
     void begin() {
       String leader = leadership.leader();
-      if (detours.holds(call.target().name(), () -> this)) {
-        return;
+      if (isMoving(call.target().name())) {
+        await(Reason.MOVE);
       } else if (name != null && !layouts.isSettled(name)) {
-        await(false);
-      } else if (name != null && layouts.current().partitionOf(name) != leadership.partition()) {
-        routeAnew();
-      } else if (isInMemoryHere()) {
+        await(Reason.PLACE);
+      } else if (name != null && layouts.current().partitionOf(name) != leadership.partition() || isInMemoryHere()) {
         routeAnew();
       } else if (leader == null || mustQueue()) {
-        await(true);
+        await(Reason.LEADER);
       } else if (!leader.equals(leadership.nodeId()) && !(call instanceof NodeCall)) {
         send(leader, true);
       } else if (call instanceof Question) {
-        call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await(true));
+        call.rescuedBy((failed, failure) -> failure == NodeLink.ELSEWHERE && await(Reason.LEADER));
         link.answerHere(call);
       } else {
         routeAnew();
@@ -436,9 +523,9 @@ final class Forwarder {
       } else if (leadership.serving() == null && !isHere) { // the leader knows better
         places.remember(object, at);
       }
-      detours.openIfNeeded(object);
-      if (detours.holds(object, () -> this)) {
-        return;
+      moved(object);
+      if (isMoving(object)) {
+        await(Reason.MOVE);
       } else if (isHere) {
         routeAnew();
       } else {
@@ -474,49 +561,49 @@ final class Forwarder {
       hasFailed = true;
       // A host that has stopped returns each call at once. That is no new wait, or the call would travel for ever.
       untilMs = clock.nowMs() - sentMs < FAREWELL_MS ? untilMs : clock.nowMs() + LONGEST_WAIT_MS;
-      await(isForLeader);
+      await(isForLeader ? Reason.LEADER : Reason.PLACE);
       if (!isForLeader && !peers.hasElections()) {
-        detours.openIfNeeded(call.target().name());
+        moved(call.target().name());
       }
     }
 
-    /** Returns true, for a {@link Call.Rescue}. @param holdsUpOthers whether new calls queue up behind it */
-    boolean await(boolean holdsUpOthers) {
-      weight = holdsUpOthers ? 1 : 0;
-      ahead.addAndGet(weight);
-      waitingByObject.merge(call.target().name(), 1, Integer::sum);
+    /** Returns true, for a {@link Call.Rescue}. */
+    boolean await(Reason why) {
+      int position = add(this, why);
       if (clock.isCurrent()) {
-        join();
+        limitWait(why, position);
       } else {
-        clock.run(this::join);
+        clock.run(() -> limitWait(why, position));
       }
       return true;
     }
 
-    private void join() {
-      waiting.add(this);
-      if (isOver()) {
-        leave(this::giveUp);
+    /** A move has its own limit, and leaves the deadline and a cancellation to the object's new node. */
+    private void limitWait(Reason why, int position) {
+      if (why == Reason.MOVE || why != reason) { // or it has gone on already
         return;
-      } else if (waiting.size() > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
+      } else if (isOver()) {
+        leave(this::giveUp);
+      } else if (position > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
         leave(() -> call.fail(new Unavailable(call + " did not run: " + MOST_WAITING + " calls of this node wait for "
             + "a leader, the limit; try again later")));
-        return;
+      } else {
+        planRetry(why == Reason.LEADER && !hasFailed && leadership.leader() != null && holds == 0);
+        call.onCancel(() -> clock.run(() -> leave(() ->
+            fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"))));
       }
-      planRetry(weight > 0 && !hasFailed && leadership.leader() != null && holds == 0);
-      call.onCancel(() -> clock.run(() -> leave(() ->
-          fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"))));
     }
 
     /** Ends its wait and takes the next step, unless that has happened. */
     void leave(Runnable next) {
-      if (waiting.remove(this)) {
-        int before = weight;
+      Reason before = reason;
+      if (before != null) {
+        remove(this);
         try {
           next.run();
         } finally { // else one defect would have all later calls queue up
-          ahead.addAndGet(-before);
-          waitingByObject.compute(call.target().name(), (object, calls) -> calls == 1 ? null : calls - 1);
+          ahead.addAndGet(before == Reason.LEADER ? -1 : 0);
+          endIfUnused(call.target().name());
         }
       }
     }

@@ -124,7 +124,7 @@ final class MemoryPlaces implements MoveRoutes {
   @Override
   public Future<?> arrived(List<String> names, String from, Future<?> running) {
     String self = core.leadership.nodeId();
-    names.forEach(name -> core.forwarder.moved(name, running));
+    names.forEach(name -> core.forwarder.moves(name, running));
     return node.clock().here(running).compose(begun -> {
       moved(names, from, self);
       settle(names, self);
@@ -138,7 +138,7 @@ final class MemoryPlaces implements MoveRoutes {
     for (String name : names) {
       ofLeader.remove(name);
       core.places.moved(name, from, to);
-      core.forwarder.moved(name, Future.succeededFuture());
+      core.forwarder.moved(name);
     }
   }
 

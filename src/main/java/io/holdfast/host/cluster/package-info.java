@@ -31,7 +31,7 @@
  *   <li><b>Without any log</b>, as on a plain clustered Vert.x, a node also counts as gone when Hazelcast drops it
  *       ({@code ClusterMembers}), but never for its silence alone. The oldest host leads ({@code OldestLeads}). After a
  *       network split, both halves keep working. {@code MemoryPlaces} announces objects that move, and
- *       {@code Detours} keeps their calls in order meanwhile.
+ *       {@code Forwarder} keeps their calls in order meanwhile.
  * </ul>
  *
  * <h2>Failovers</h2>
