@@ -1,7 +1,7 @@
 package io.holdfast.access;
 
+import io.holdfast.system.LruMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -19,16 +19,7 @@ final class DenialLog {
   static final int MOST_KINDS = 50;
 
   private final LongAdder count = new LongAdder();
-
-  // guarded by this
-  private final Map<Client, Set<String>> logged = new LinkedHashMap<>(16, 0.75f, true) {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Client, Set<String>> eldest) {
-      return size() > MOST_CLIENTS;
-    }
-  };
+  private final Map<Client, Set<String>> logged = new LruMap<>(MOST_CLIENTS); // guarded by this
 
   private record Client(String user, String address) {
   }

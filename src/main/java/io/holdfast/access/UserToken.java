@@ -1,8 +1,6 @@
 package io.holdfast.access;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.holdfast.system.Hashes;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -47,12 +45,7 @@ public record UserToken(String name, String sha256, Optional<Instant> created, O
 
   /** Returns what is stored in place of this token. */
   public static String hash(String token) {
-    try {
-      return HexFormat.of().formatHex(
-          MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Hashes.sha256(token);
   }
 
   public boolean hasExpired(long nowMs) {

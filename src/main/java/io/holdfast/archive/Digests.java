@@ -1,7 +1,6 @@
 package io.holdfast.archive;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.holdfast.system.Hashes;
 import java.util.HexFormat;
 
 /** Checksums of files. */
@@ -12,16 +11,8 @@ final class Digests {
   private Digests() {
   }
 
-  static byte[] of(String algorithm, byte[] bytes) {
-    try {
-      return MessageDigest.getInstance(algorithm).digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has " + algorithm, e);
-    }
-  }
-
   /** The first half of the SHA-256, which the name of each file contains. */
   static String inName(byte[] bytes) {
-    return HexFormat.of().formatHex(of("SHA-256", bytes), 0, 16);
+    return HexFormat.of().formatHex(Hashes.digest("SHA-256").digest(bytes), 0, 16);
   }
 }

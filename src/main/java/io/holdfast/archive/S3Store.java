@@ -1,5 +1,6 @@
 package io.holdfast.archive;
 
+import io.holdfast.system.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +132,8 @@ public final class S3Store implements Store {
 
   @Override
   public void put(String name, byte[] bytes) throws IOException {
-    String md5 = Base64.getEncoder().encodeToString(Digests.of("MD5", bytes)); // the checksum that all servers know
+    // MD5 is the checksum that all servers know.
+    String md5 = Base64.getEncoder().encodeToString(Hashes.digest("MD5").digest(bytes));
     send("write " + name, () -> client.putObject(request -> request.bucket(bucket).key(root + name).contentMD5(md5),
         RequestBody.fromContentProvider(() -> new ByteArrayInputStream(bytes), bytes.length,
             "application/octet-stream")));

@@ -4,6 +4,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.host.monitor.ListenerTls;
 import io.holdfast.object.Clock;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.system.StopSteps;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.ConnectionLimiter;
@@ -14,7 +15,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetServerOptions;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Bridge {
   private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
-  private static final SecureRandom RANDOM = new SecureRandom();
   /** Servers that listen at the same negative port share one free port: every bridge needs a number of its own. */
   private static final AtomicInteger SHARED_FREE_PORTS = new AtomicInteger();
   private static final int MOST_PORTS = 60_000;
@@ -62,7 +61,7 @@ public final class Bridge {
 
   /** Starts to accept connections. Fails if the address is in use or the certificate cannot be read. */
   public static Future<Bridge> start(Host host, BridgeOptions options) {
-    return start(host, options, host.clock(), Bridge::randomChallenge);
+    return start(host, options, host.clock(), () -> RandomBytes.of(AuthProof.CHALLENGE_BYTES));
   }
 
   /** @param clock what time limits are on */
@@ -93,12 +92,6 @@ public final class Bridge {
     List<EventExecutor> loops = new ArrayList<>();
     ((VertxInternal) vertx).nettyEventLoopGroup().forEach(loops::add);
     return List.copyOf(loops);
-  }
-
-  private static byte[] randomChallenge() {
-    byte[] challenge = new byte[AuthProof.CHALLENGE_BYTES];
-    RANDOM.nextBytes(challenge);
-    return challenge;
   }
 
   /**

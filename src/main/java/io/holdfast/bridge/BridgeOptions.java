@@ -2,6 +2,7 @@ package io.holdfast.bridge;
 
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.system.OptionRange;
 import io.holdfast.value.Keys;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
@@ -172,25 +173,25 @@ public final class BridgeOptions {
 
   /** Sets the longest frame in both directions; default 16 MiB. */
   public BridgeOptions setFrameBytes(int bytes) {
-    frameBytes = (int) atLeast(1, "limits.bridge.frameBytes", bytes);
+    frameBytes = (int) OptionRange.atLeast(1, "limits.bridge.frameBytes", bytes);
     return this;
   }
 
   /** Sets the greatest number of connections; default 20,000. */
   public BridgeOptions setConnections(int connections) {
-    this.connections = (int) atLeast(1, "limits.bridge.connections", connections);
+    this.connections = (int) OptionRange.atLeast(1, "limits.bridge.connections", connections);
     return this;
   }
 
   /** Sets how many connections may be unauthenticated at a time; default 1,000, which take a few megabytes at most. */
   public BridgeOptions setStrangers(int strangers) {
-    this.strangers = (int) atLeast(1, "strangers", strangers);
+    this.strangers = (int) OptionRange.atLeast(1, "strangers", strangers);
     return this;
   }
 
   /** Sets the time a connection has to authenticate; default 10 s, enough for a slow network. */
   public BridgeOptions setHandshakeMs(long ms) {
-    handshakeMs = atLeast(1, "handshakeMs", ms);
+    handshakeMs = OptionRange.atLeast(1, "handshakeMs", ms);
     return this;
   }
 
@@ -204,7 +205,7 @@ public final class BridgeOptions {
    * bridge reads nothing from the connection until one is answered.
    */
   public BridgeOptions setCallsInFlight(int calls) {
-    callsInFlight = (int) atLeast(1, "limits.bridge.callsInFlight", calls);
+    callsInFlight = (int) OptionRange.atLeast(1, "limits.bridge.callsInFlight", calls);
     return this;
   }
 
@@ -213,7 +214,7 @@ public final class BridgeOptions {
    * 8 MiB, more than fits into the buffers of a fast network.
    */
   public BridgeOptions setOwedBytes(int bytes) {
-    owedBytes = (int) atLeast(1, "owedBytes", bytes);
+    owedBytes = (int) OptionRange.atLeast(1, "owedBytes", bytes);
     return this;
   }
 
@@ -222,7 +223,7 @@ public final class BridgeOptions {
    * garbage collection or a short break of the network. With more, a machine that has vanished may be noticed as late.
    */
   public BridgeOptions setStallMs(long ms) {
-    stallMs = atLeast(1, "stallMs", ms);
+    stallMs = OptionRange.atLeast(1, "stallMs", ms);
     return this;
   }
 
@@ -233,7 +234,7 @@ public final class BridgeOptions {
 
   /** Sets how long a connection may send nothing before it is closed; default 0, for ever. */
   public BridgeOptions setIdleMs(long ms) {
-    idleMs = atLeast(0, "limits.bridge.idleMs", ms);
+    idleMs = OptionRange.atLeast(0, "limits.bridge.idleMs", ms);
     return this;
   }
 
@@ -244,21 +245,14 @@ public final class BridgeOptions {
 
   /** Sets how many event-bus addresses a connection may register at, and how many objects it may watch: 1,000. */
   public BridgeOptions setRegistrations(int registrations) {
-    this.registrations = (int) atLeast(1, "registrations", registrations);
+    this.registrations = (int) OptionRange.atLeast(1, "registrations", registrations);
     return this;
   }
 
   /** Sets how many requests from the event bus one connection may leave unanswered; default 10,000. */
   public BridgeOptions setUnanswered(int requests) {
-    unanswered = (int) atLeast(1, "unanswered", requests);
+    unanswered = (int) OptionRange.atLeast(1, "unanswered", requests);
     return this;
-  }
-
-  private static long atLeast(long least, String name, long value) {
-    if (value < least) {
-      throw new IllegalArgumentException(name + " must be at least " + least + ", not " + value);
-    }
-    return value;
   }
 
   /** The options of the server, whose port is 0 for any free one. */

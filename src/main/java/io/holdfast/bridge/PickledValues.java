@@ -11,6 +11,7 @@ import io.holdfast.pickle.Pickled;
 import io.holdfast.pickle.ProxyForm;
 import io.holdfast.pickle.ProxyTable;
 import io.holdfast.pickle.Seal;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
@@ -23,7 +24,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.FrameOutput;
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -66,9 +66,7 @@ final class PickledValues {
 
   /** For users. What they send is data for everybody, because no one else accepts their seal. */
   static PickledValues ofUsers() {
-    byte[] secret = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(secret);
-    return new PickledValues(Seal.of(secret));
+    return new PickledValues(Seal.of(RandomBytes.of(SECRET_BYTES)));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.holdfast.pickle.PickleWriter;
 import io.holdfast.pickle.Pickled;
 import io.holdfast.pickle.ProxyTable;
 import io.holdfast.pickle.Seal;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
@@ -26,7 +27,6 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.EOFException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -50,7 +50,6 @@ import java.util.function.ToLongFunction;
  * more than {@link ConnectionOptions#setMessageBytes} are on their way, {@code send} fails with {@code Full}.
  */
 public final class Connection {
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MOST_WAITING = 64 << 10;
   private static final int KEY_BYTES = 32;
 
@@ -106,9 +105,10 @@ public final class Connection {
     this.options = options;
     this.wrongKeys = wrongKeys;
     context = (ContextInternal) vertx.getOrCreateContext();
-    seal = Seal.of(options.key != null ? options.key : random(KEY_BYTES)); // without a key, nobody else has the seal
+    // Without a key, nobody else has the seal.
+    seal = Seal.of(options.key != null ? options.key : RandomBytes.of(KEY_BYTES));
     handshake = options.key == null ? null : new MessageHandshake(new MutualChallenge(options.key, options.md5,
-        random(MutualChallenge.NONCE_BYTES)), listens);
+        RandomBytes.of(MutualChallenge.NONCE_BYTES)), listens);
     decoder = new FrameDecoder(MutualChallenge.MOST_BYTES, new Messages());
   }
 
@@ -134,12 +134,6 @@ public final class Connection {
         .compose(socket -> new Connection(vertx, socket, own, false, refusal -> 0L).open()).onComplete(connected));
     return connected.future().onSuccess(open -> open.closed().onComplete(gone -> client.close()))
         .onFailure(failed -> client.close());
-  }
-
-  private static byte[] random(int bytes) {
-    byte[] random = new byte[bytes];
-    RANDOM.nextBytes(random);
-    return random;
   }
 
   /** Begins to read. @return completes after the handshake */

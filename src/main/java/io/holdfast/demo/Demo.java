@@ -5,6 +5,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,7 +13,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,9 +85,7 @@ public final class Demo {
   }
 
   private Future<Boolean> play() {
-    byte[] random = new byte[32];
-    new SecureRandom().nextBytes(random);
-    String key = HexFormat.of().formatHex(random);
+    String key = HexFormat.of().formatHex(RandomBytes.of(32));
     long deadline = vertx.setTimer(DEADLINE_MS, late -> complete.tryFail("not done after " + DEADLINE_MS / 1000
         + " s"));
     return Host.start(vertx, new HostOptions()).compose(host -> PythonEntrance

@@ -1,16 +1,14 @@
 package io.holdfast.http;
 
 import io.holdfast.object.Clock;
+import io.holdfast.system.Hashes;
+import io.holdfast.system.LruMap;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.wire.AuthProof;
-import io.holdfast.wire.LruMap;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Map;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Makes challenges for signing in, and recognises them: each carries its time and a seal. So nothing is kept for
@@ -23,20 +21,15 @@ final class Challenges {
   private static final int MOST_SPENT = 10_000;
 
   private final Clock clock;
-  private final SecureRandom random = new SecureRandom();
-  private final SecretKeySpec secret;
+  private final byte[] secret = RandomBytes.of(AuthProof.CHALLENGE_BYTES);
   private final Map<ByteBuffer, Boolean> spent = new LruMap<>(MOST_SPENT); // guarded by this
 
   Challenges(Clock clock) {
     this.clock = clock;
-    byte[] bytes = new byte[AuthProof.CHALLENGE_BYTES];
-    random.nextBytes(bytes);
-    secret = new SecretKeySpec(bytes, "HmacSHA256");
   }
 
   byte[] next() {
-    byte[] begin = new byte[SEALED_BYTES];
-    random.nextBytes(begin);
+    byte[] begin = RandomBytes.of(SEALED_BYTES);
     ByteBuffer.wrap(begin).putLong(clock.nowMs());
     return ByteBuffer.allocate(AuthProof.CHALLENGE_BYTES).put(begin).put(seal(begin)).array();
   }
@@ -57,12 +50,6 @@ final class Challenges {
   }
 
   private byte[] seal(byte[] begin) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(secret);
-      return Arrays.copyOf(mac.doFinal(begin), SEALED_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every Java", e);
-    }
+    return Arrays.copyOf(Hashes.hmac(Hashes.HMAC_SHA256, secret).doFinal(begin), SEALED_BYTES);
   }
 }

@@ -3,6 +3,7 @@ package io.holdfast.http;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
+import io.holdfast.system.OptionRange;
 import io.holdfast.value.Keys;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
@@ -188,21 +189,14 @@ public final class HttpOptions {
 
   /** Sets the greatest number of connections; default 20,000. */
   public HttpOptions setConnections(int connections) {
-    this.connections = atLeastOne("limits.http.connections", connections);
+    this.connections = (int) OptionRange.atLeast(1, "limits.http.connections", connections);
     return this;
   }
 
   /** Sets the longest arguments and the longest result of a call, in bytes; default 1 MiB. */
   public HttpOptions setBodyBytes(int bytes) {
-    bodyBytes = atLeastOne("limits.http.bodyBytes", bytes);
+    bodyBytes = (int) OptionRange.atLeast(1, "limits.http.bodyBytes", bytes);
     return this;
-  }
-
-  private static int atLeastOne(String name, int value) {
-    if (value < 1) {
-      throw new IllegalArgumentException(name + " must be at least 1, not " + value);
-    }
-    return value;
   }
 
   // ---------------------------------------------------------------- for the entrance

@@ -13,6 +13,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -22,7 +23,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.ext.web.RoutingContext;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,7 +47,6 @@ final class SignIns {
   private final ConnectionLimiter limiter;
   private final Challenges challenges;
   private final Bearers bearers;
-  private final SecureRandom random = new SecureRandom();
   private final Map<String, SignedIn> byCookie = new ConcurrentHashMap<>();
   private final AtomicInteger delayed = new AtomicInteger(); // answers to wrong keys
   private final AtomicReference<Link> link = new AtomicReference<>(); // the latest, until it is used
@@ -273,9 +272,7 @@ final class SignIns {
   }
 
   private String newSecret() {
-    byte[] bytes = new byte[32];
-    random.nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(RandomBytes.of(32));
   }
 
   private static String base64(byte[] bytes) {

@@ -1,5 +1,6 @@
 package io.holdfast.journal;
 
+import io.holdfast.system.OptionRange;
 import java.nio.file.Path;
 
 /**
@@ -53,7 +54,7 @@ public final class JournalOptions {
    * snapshot is larger than that, the log grows by the size of that snapshot.
    */
   public JournalOptions setSnapshotBytes(long snapshotBytes) {
-    this.snapshotBytes = atLeast(1, "snapshotBytes", snapshotBytes);
+    this.snapshotBytes = OptionRange.atLeast(1, "'snapshotBytes'", snapshotBytes);
     return this;
   }
 
@@ -66,7 +67,7 @@ public final class JournalOptions {
    * many more for each 256 MiB of its latest snapshot.
    */
   public JournalOptions setSnapshotRecords(long snapshotRecords) {
-    this.snapshotRecords = atLeast(1, "snapshotRecords", snapshotRecords);
+    this.snapshotRecords = OptionRange.atLeast(1, "'snapshotRecords'", snapshotRecords);
     return this;
   }
 
@@ -79,7 +80,7 @@ public final class JournalOptions {
    * default 8 MiB. The rest goes to files in the journal's directory.
    */
   public JournalOptions setSpillBytes(long spillBytes) {
-    this.spillBytes = atLeast(1, "spillBytes", spillBytes);
+    this.spillBytes = OptionRange.atLeast(1, "'spillBytes'", spillBytes);
     return this;
   }
 
@@ -92,7 +93,7 @@ public final class JournalOptions {
    * fail with {@code Unavailable}.
    */
   public JournalOptions setWaitingBytes(long waitingBytes) {
-    this.waitingBytes = atLeast(1, "waitingBytes", waitingBytes);
+    this.waitingBytes = OptionRange.atLeast(1, "'waitingBytes'", waitingBytes);
     return this;
   }
 
@@ -105,15 +106,8 @@ public final class JournalOptions {
    * {@code Unavailable}.
    */
   public JournalOptions setReserveBytes(long reserveBytes) {
-    this.reserveBytes = atLeast(0, "reserveBytes", reserveBytes);
+    this.reserveBytes = OptionRange.atLeast(0, "'reserveBytes'", reserveBytes);
     return this;
-  }
-
-  private static long atLeast(long least, String name, long value) {
-    if (value < least) {
-      throw new IllegalArgumentException("'" + name + "' must be at least " + least + ", not " + value);
-    }
-    return value;
   }
 
   // ---------------------------------------------------------------- version 0.1, whose options did not change

@@ -1,12 +1,11 @@
 package io.holdfast.pickle;
 
+import io.holdfast.system.Hashes;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.Keys;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.List;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -63,23 +62,11 @@ public final class Seal {
 
   /** Made when it is first asked for. */
   private static final class OfThisProcess {
-    static final Seal SEAL = random();
-
-    private static Seal random() {
-      byte[] key = new byte[RANDOM_BYTES];
-      new SecureRandom().nextBytes(key);
-      return of(key);
-    }
+    static final Seal SEAL = of(RandomBytes.of(RANDOM_BYTES));
   }
 
   private static Mac keyed(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key.length == 0 ? new byte[1] : key, ALGORITHM)); // HMAC pads keys with zeros
-      return mac;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
-    }
+    return Hashes.hmac(ALGORITHM, key.length == 0 ? new byte[1] : key); // HMAC pads keys with zeros
   }
 
   /** A code of its own for each caller. */

@@ -3,6 +3,7 @@ package io.holdfast.python;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.object.Clock;
 import io.holdfast.system.HostPart;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.wire.MutualChallenge;
 import io.holdfast.wire.SpareArray;
 import io.vertx.core.Context;
@@ -10,7 +11,6 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
-import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
 /** The python entrance on one event loop: a server that shares its port with those of the other loops. */
 final class PythonListener implements HostPart {
   static final Logger LOG = LoggerFactory.getLogger(PythonEntrance.class);
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final long SWEEP_EVERY_MS = 250;
   private static final int SCRATCH = 1 << 16;
   private static final long WIND_DOWN_MS = 5_000;
@@ -57,8 +56,7 @@ final class PythonListener implements HostPart {
   }
 
   private void connected(NetSocket socket) {
-    byte[] nonce = new byte[MutualChallenge.NONCE_BYTES];
-    RANDOM.nextBytes(nonce);
+    byte[] nonce = RandomBytes.of(MutualChallenge.NONCE_BYTES);
     PythonConnection connection = new PythonConnection(this, socket,
         new MutualChallenge(setup.options().keys.admitting(), setup.options().md5, nonce));
     HoldfastException full = setup.limiter().enter();

@@ -1,5 +1,6 @@
 package io.holdfast.python;
 
+import io.holdfast.system.OptionRange;
 import io.holdfast.value.Keys;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.VanishedPeers;
@@ -131,7 +132,8 @@ public final class PythonOptions {
    * from 64 to 240 MiB.
    */
   public PythonOptions setMessageBytes(int bytes) {
-    messageBytes = bytes == 0 ? defaultMessageBytes() : (int) positive("limits.python.messageBytes", bytes);
+    messageBytes = bytes == 0 ? defaultMessageBytes()
+        : (int) OptionRange.atLeast(1, "limits.python.messageBytes", bytes);
     return this;
   }
 
@@ -142,19 +144,19 @@ public final class PythonOptions {
 
   /** Sets the greatest number of connections; default 20,000. */
   public PythonOptions setConnections(int connections) {
-    this.connections = (int) positive("limits.python.connections", connections);
+    this.connections = (int) OptionRange.atLeast(1, "limits.python.connections", connections);
     return this;
   }
 
   /** Sets how many connections may be unauthenticated at a time; default 1,000. */
   public PythonOptions setStrangers(int strangers) {
-    this.strangers = (int) positive("strangers", strangers);
+    this.strangers = (int) OptionRange.atLeast(1, "strangers", strangers);
     return this;
   }
 
   /** Sets the time a connection has to authenticate; default 10 s. */
   public PythonOptions setHandshakeMs(long ms) {
-    handshakeMs = positive("handshakeMs", ms);
+    handshakeMs = OptionRange.atLeast(1, "handshakeMs", ms);
     return this;
   }
 
@@ -168,7 +170,7 @@ public final class PythonOptions {
    * that has vanished may be noticed as late.
    */
   public PythonOptions setStallMs(long ms) {
-    stallMs = positive("stallMs", ms);
+    stallMs = OptionRange.atLeast(1, "stallMs", ms);
     return this;
   }
 
@@ -182,20 +184,13 @@ public final class PythonOptions {
    * default 60 s.
    */
   public PythonOptions setGraceMs(long ms) {
-    graceMs = positive("limits.python.graceMs", ms);
+    graceMs = OptionRange.atLeast(1, "limits.python.graceMs", ms);
     return this;
   }
 
   /** As {@link #setGraceMs}. */
   public PythonOptions setGrace(Duration time) {
     return setGraceMs(time.toMillis());
-  }
-
-  private static long positive(String name, long value) {
-    if (value < 1) {
-      throw new IllegalArgumentException(name + " must be at least 1, not " + value);
-    }
-    return value;
   }
 
   /** @deprecated Use the constructor. */

@@ -1,10 +1,9 @@
 package io.holdfast.wire;
 
+import io.holdfast.system.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -52,14 +51,9 @@ public final class AuthProof {
     if (challenge.length != CHALLENGE_BYTES || nonce.length != CHALLENGE_BYTES) {
       throw new IllegalArgumentException("challenge and nonce are " + CHALLENGE_BYTES + " bytes");
     }
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      mac.update(label);
-      mac.update(challenge);
-      return mac.doFinal(nonce);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every Java", e);
-    }
+    Mac mac = Hashes.hmac(Hashes.HMAC_SHA256, key);
+    mac.update(label);
+    mac.update(challenge);
+    return mac.doFinal(nonce);
   }
 }

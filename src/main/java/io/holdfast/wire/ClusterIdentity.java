@@ -1,5 +1,6 @@
 package io.holdfast.wire;
 
+import io.holdfast.system.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.security.spec.NamedParameterSpec;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -97,13 +96,7 @@ public final class ClusterIdentity {
   }
 
   private byte[] hmac(String label) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-      return mac.doFinal(label.getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every Java", e);
-    }
+    return Hashes.hmac(Hashes.HMAC_SHA256, secret).doFinal(label.getBytes(StandardCharsets.UTF_8));
   }
 
   /** The private key is the seed, for which the generator asks its source of randomness. */

@@ -2,6 +2,7 @@ package io.holdfast.wire;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.system.Backoff;
+import io.holdfast.system.LruMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;

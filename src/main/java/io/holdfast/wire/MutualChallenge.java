@@ -1,15 +1,13 @@
 package io.holdfast.wire;
 
+import io.holdfast.system.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -125,13 +123,7 @@ public final class MutualChallenge {
   }
 
   private byte[] hmac(String algorithm, byte[] message) {
-    try {
-      Mac mac = Mac.getInstance(algorithm);
-      mac.init(new SecretKeySpec(key, algorithm));
-      return mac.doFinal(message);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(algorithm + " is part of every Java from 17 on", e);
-    }
+    return Hashes.hmac(algorithm, key).doFinal(message);
   }
 
   private static byte[] joined(byte[] first, byte[] second) {

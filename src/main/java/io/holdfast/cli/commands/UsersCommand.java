@@ -22,6 +22,7 @@ import io.holdfast.server.settings.PermissionSpelling;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import io.holdfast.system.DurableFiles;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -31,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -231,9 +231,7 @@ public final class UsersCommand implements CliCommand {
             + "key, "
             + "remove the user first with 'holdfast users rm " + name + "'");
       }
-      byte[] random = new byte[KEY_BYTES];
-      new SecureRandom().nextBytes(random);
-      UserKey key = new UserKey(HexFormat.of().formatHex(random));
+      UserKey key = new UserKey(HexFormat.of().formatHex(RandomBytes.of(KEY_BYTES)));
       List<Permission> permissions = Stream.concat(on(called, Permission.OWN), on(allowed, Permission.ALL)).toList();
       UsersFile more = users.with(UserEntry.of(name, key, Optional.ofNullable(certificate))
           .withPermissions(permissions));

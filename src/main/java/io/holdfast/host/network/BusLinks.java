@@ -6,7 +6,7 @@ import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.host.network.BusConnection.BusFrame;
 import io.holdfast.host.network.LinkSocket.Kind;
 import io.holdfast.object.Clock;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -6,7 +6,7 @@ import io.holdfast.host.link.Transport.Refused;
 import io.holdfast.host.network.LinkSocket.Kind;
 import io.holdfast.host.network.Places.Listed;
 import io.holdfast.host.network.Places.Place;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.socket.nio.NioSocketChannel;

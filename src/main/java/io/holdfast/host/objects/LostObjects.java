@@ -3,7 +3,7 @@ package io.holdfast.host.objects;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Losses;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

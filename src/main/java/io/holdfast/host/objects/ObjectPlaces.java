@@ -2,7 +2,7 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Names;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

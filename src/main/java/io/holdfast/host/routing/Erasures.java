@@ -11,7 +11,7 @@ import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.routing.OwnErasures.Report;
 import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HostErasure;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.Collections;

@@ -10,7 +10,7 @@ import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.session.SessionLedger.Client;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;

@@ -10,7 +10,7 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.session.SessionLedger;
-import io.holdfast.wire.LruMap;
+import io.holdfast.system.LruMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

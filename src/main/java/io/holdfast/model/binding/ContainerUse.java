@@ -1,9 +1,9 @@
 package io.holdfast.model.binding;
 
+import io.holdfast.system.LruMap;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,13 +22,8 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
   private static final int MOST_CONTAINERS = 100_000;
   private static final ThreadLocal<ContainerUse> CURRENT = new ThreadLocal<>();
   /** A change follows its read closely, so the container that was used longest ago can be forgotten. */
-  private static final Map<Object, Boolean> WITH_HIDDEN_PARTS = Collections.synchronizedMap(
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Object, Boolean> eldest) {
-          return size() > MOST_CONTAINERS;
-        }
-      });
+  private static final Map<Object, Boolean> WITH_HIDDEN_PARTS =
+      Collections.synchronizedMap(new LruMap<>(MOST_CONTAINERS));
   /** A batch has only one attempt, so it must expect a record in the form in which that was read. */
   private static final WeakIdentitySet READ_AS_PLAIN = new WeakIdentitySet();
   /** The same for the data objects that were read in the form that this process does not write. */

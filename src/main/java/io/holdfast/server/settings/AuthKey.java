@@ -2,6 +2,7 @@ package io.holdfast.server.settings;
 
 import io.holdfast.journal.BadJournal;
 import io.holdfast.system.DurableFiles;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.Keys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -62,9 +62,7 @@ public record AuthKey(byte[] bytes, String origin, boolean made, byte[] asGiven)
 
   /** A new key or secret. */
   public static String random() {
-    byte[] random = new byte[MADE_BYTES];
-    new SecureRandom().nextBytes(random);
-    return HexFormat.of().formatHex(random);
+    return HexFormat.of().formatHex(RandomBytes.of(MADE_BYTES));
   }
 
   /**

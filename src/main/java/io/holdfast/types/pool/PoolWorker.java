@@ -5,17 +5,14 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.ClientId;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Use;
+import io.holdfast.system.Hashes;
 import io.holdfast.types.pool.PoolFact.ActorOffered;
 import io.holdfast.types.pool.PoolFact.InternalsOffered;
 import io.holdfast.types.pool.PoolFact.WorkerAttached;
 import io.holdfast.types.pool.PoolFact.WorkerLeaving;
 import io.holdfast.value.Value;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,11 +74,7 @@ final class PoolWorker {
 
   /** What facts have in place of a worker's id: whoever knows the id can take the worker's calls. */
   static String digestOf(String id) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Hashes.sha256(id);
   }
 
   /** The facts that give a pool this worker. */

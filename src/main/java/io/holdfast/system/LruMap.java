@@ -1,4 +1,4 @@
-package io.holdfast.wire;
+package io.holdfast.system;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
