@@ -84,7 +84,7 @@ class DependencyDirectionTest {
         .whereLayer("pickle").mayOnlyBeAccessedByLayers("cli", "bridge", "python", "connection")
         .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo", "spring")
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
-            "object", "journal")
+            "object", "journal", "actor")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "archive", "undo", "testing", "spring", "actor")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host", "actor")

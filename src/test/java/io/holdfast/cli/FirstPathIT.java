@@ -10,8 +10,11 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -58,6 +61,24 @@ class FirstPathIT {
   @Test
   @StartsCluster
   void theClassOfTheReadmeIsCalledFromAnotherNodeAndFromPythonAndSurvivesAKill() throws Exception {
+    followTwoNodes();
+  }
+
+  @Test
+  @StartsCluster
+  void theClassOfTheReadmeNeedsNoActors() throws Exception {
+    Path jar = checkout.resolve("target/holdfast-run.jar");
+    Files.copy(jar.toRealPath(), jar, StandardCopyOption.REPLACE_EXISTING);
+    try (FileSystem inside = FileSystems.newFileSystem(jar)) {
+      for (Path file : Directories.walk(inside.getPath("io/holdfast/actor")).filter(Files::isRegularFile).toList()) {
+        Files.delete(file);
+      }
+    }
+    followTwoNodes();
+    assertThat(logged).noneMatch(line -> line.contains("io/holdfast/actor"));
+  }
+
+  private void followTwoNodes() throws Exception {
     Path example = Path.of("examples/two-nodes");
     Files.createDirectories(checkout.resolve(example));
     for (Path file : Directories.walk(example).filter(each -> each.toString().matches(".*\\.(java|py)")).toList()) {
