@@ -306,7 +306,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       unsentBytes += size;
       socket.write(bytes).onComplete(done -> {
         unsentBytes -= size;
-        path.calls.sendUnsent();
+        path.calls.places.sendWaiting();
       });
     }
     path.receipts.sent();

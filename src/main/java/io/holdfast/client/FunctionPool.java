@@ -1,7 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.client.call.CallMaker;
-import io.holdfast.client.call.CallWindow;
+import io.holdfast.client.call.LocalOutlet;
 import io.holdfast.client.call.Reference;
 import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -79,8 +79,8 @@ public final class FunctionPool {
    * @param most 1 to 4,096; the default is 256
    */
   public FunctionPool withWindow(int most) {
-    if (most < 1 || most > CallWindow.WIDTH) {
-      throw new IllegalArgumentException("the window is 1 to " + CallWindow.WIDTH + " calls, not " + most);
+    if (most < 1 || most > LocalOutlet.PLACES) {
+      throw new IllegalArgumentException("the window is 1 to " + LocalOutlet.PLACES + " calls, not " + most);
     }
     return new FunctionPool(objects, calls, pool, most, tries);
   }

@@ -4,6 +4,7 @@ import io.holdfast.client.bridge.CallFrames;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.CallLanes;
 import io.holdfast.client.call.ClientCall;
+import io.holdfast.client.call.WaitingCalls;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
@@ -27,15 +28,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The calls of a {@link BridgePath} that have no answer yet, in the order in which they were made. A call waits here
+ * The calls of a {@link BridgePath} that have no answer yet, in the order in which they were made. A call waits
  * for a connection and for a place at the host, for the patience of the address at most. One that was sent is repeated
  * on the next connection of its session; its number lets the host run it at most once.
  *
  * <p>A call that ends here fails with {@code Unknown} if it was ever sent. Any other error says that it did not run.
  *
- * <p>Any thread may {@link #add} a call. All else happens on the context of the path, without a lock.
+ * <p>Any thread may {@link #add} a call. All else happens on the context of the path.
  */
-final class PendingCalls {
+final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall> {
   private static final int MOST_CALLS = 100_000;
   private static final int RESERVED_CALLS = 10_000; // beyond those, for the objects that do not have most of them
   private static final long MOST_UNSENT_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
@@ -43,7 +44,7 @@ final class PendingCalls {
   private static final long GRACE_MS = 2_000;
   private static final long REPEAT_MS = 100; // until a repeated call that was refused is sent again
 
-  private static final class PendingCall extends CallLanes.LaneCall {
+  static final class PendingCall extends CallLanes.LaneCall {
     private final Call call;
     private final long number; // its reply address, unique even for calls without a callId
     private final long madeMs;
@@ -65,7 +66,7 @@ final class PendingCalls {
   private final ConcurrentLinkedQueue<Call> arriving = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean arrivalWaits = new AtomicBoolean();
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
-  private final CallLanes<PendingCall> lanes = new CallLanes<>(); // the same calls
+  final WaitingCalls<PendingCall> places = new WaitingCalls<>(this); // the same calls
   private long nextNumber = BridgeLink.FIRST_CALL;
   private boolean isMakingAgain;
   private boolean holds; // whether the session may hold a lock or something else
@@ -119,11 +120,7 @@ final class PendingCalls {
       return;
     }
     pending.put(waiting.number, waiting);
-    if (lanes.add(waiting, canWrite())) {
-      send(waiting, call.data());
-    } else {
-      sendUnsent();
-    }
+    places.add(waiting);
     call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
   }
 
@@ -151,7 +148,7 @@ final class PendingCalls {
       return new Unavailable(call + " did not run: its session was lost before it was sent");
     }
     if (pending.size() >= MOST_CALLS
-        && (lanes.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
+        && (places.callsLike(waiting) >= RESERVED_CALLS / 2 || pending.size() >= MOST_CALLS + RESERVED_CALLS)) {
       return new Unavailable(call + " did not run: " + MOST_CALLS + " calls of this client wait already");
     }
     return null;
@@ -173,36 +170,34 @@ final class PendingCalls {
 
   // ---------------------------------------------------------------- sending
 
-  private boolean canWrite() {
+  @Override
+  public boolean canSend() {
     return path.link != null && path.link.unsentBytes() <= MOST_UNSENT_BYTES;
   }
 
-  /** Sends as many of the waiting calls as the socket and the host take. */
-  void sendUnsent() {
-    List<PendingCall> overdue = new ArrayList<>();
-    while (canWrite()) {
-      PendingCall next = lanes.next();
-      if (next == null) {
-        break;
-      } else if (!next.sent && next.isOverdue(path.nowMs())) {
-        forget(next);
-        overdue.add(next);
-      } else {
-        sendLate(next);
-      }
+  @Override
+  public void send(PendingCall next, boolean hasWaited) {
+    if (!hasWaited) {
+      write(next, next.call.data());
+    } else if (!next.sent && next.isOverdue(path.nowMs())) {
+      refuse(next, unsentInTime(next));
+    } else {
+      sendLate(next);
     }
-    for (PendingCall late : overdue) { // only now, because a handler that makes a call enters this method again
-      late.call.fail(unsentInTime(late));
-    }
+  }
+
+  @Override
+  public boolean planSweep() {
+    return true; // each tick sweeps
   }
 
   /** Sends a call that has waited, or was sent before. */
   private void sendLate(PendingCall waiting) {
-    send(waiting, waiting.call instanceof ClientCall ofProgram ? ofProgram.presentData() : waiting.call.data());
+    write(waiting, waiting.call instanceof ClientCall ofProgram ? ofProgram.presentData() : waiting.call.data());
   }
 
   /** Fails the call if it cannot be written. */
-  private void send(PendingCall waiting, CallData data) {
+  private void write(PendingCall waiting, CallData data) {
     BridgeLink link = path.link;
     if (data.idempotencyKey() != null && !link.welcome().takesIdempotencyKeys()) {
       String why = path.address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
@@ -282,7 +277,7 @@ final class PendingCalls {
       }
       call.succeed(result);
     }
-    sendUnsent();
+    places.sendWaiting();
   }
 
   /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
@@ -303,15 +298,13 @@ final class PendingCalls {
 
   /** Sends the calls on a new connection. If that has a new session, the calls that have waited for it move there. */
   void connected(Welcome welcome) {
-    lanes.setPlaces(Math.min(MOST_CALLS, welcome.mostCalls() - 1), Math.min(MOST_CALLS, welcome.spareCalls()));
     List<PendingCall> all = List.copyOf(pending.values());
-    all.forEach(lanes::remove);
+    places.restart(Math.min(MOST_CALLS, welcome.mostCalls() - 1), Math.min(MOST_CALLS, welcome.spareCalls()), all);
     if (welcome.isResumed()) {
-      all.forEach(again -> lanes.add(again, false)); // the oldest first, and no more than this host takes
-      sendUnsent();
+      places.sendWaiting();
     } else {
       holds = false;
-      pending.clear();
+      all.forEach(this::forget);
       all.forEach(moving -> makeAgain((ClientCall) moving.call));
     }
   }
@@ -345,16 +338,12 @@ final class PendingCalls {
         && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
             ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
             : unsentInTime(waiting));
-    if (!lanes.waiting().isEmpty()) {
-      boolean isStuck = !canWrite() || lanes.isFull(); // otherwise they only wait for the windows of their objects
-      BridgeAddress address = path.address;
-      failWhere(waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
-          waiting -> !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
-              + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
-              + lanes.inFlight() + " unanswered calls, its limit"));
-      lanes.renewWindows(now);
-      sendUnsent();
-    }
+    boolean isStuck = !canSend() || places.isFull(); // otherwise they only wait for the windows of their objects
+    BridgeAddress address = path.address;
+    places.sweep(now, waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
+        waiting -> refuse(waiting, !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
+            + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
+            + places.inFlight() + " unanswered calls, its limit")));
   }
 
   private Timeout unsentInTime(PendingCall waiting) {
@@ -376,6 +365,6 @@ final class PendingCalls {
 
   private void forget(PendingCall waiting) {
     pending.remove(waiting.number);
-    lanes.remove(waiting);
+    places.remove(waiting);
   }
 }

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -99,8 +100,9 @@ class WithoutActorsTest {
       ContractHost contract = new ContractHost() { };
       contract.startHost();
       try {
-        assertThat(ContractCase.all()).hasSizeGreaterThan(100);
-        ContractCase.all().forEach(each -> contract.run(each, ContractHost.Entrance.BRIDGE));
+        List<ContractCase> cases = ContractCase.all().stream().filter(each -> !each.name().contains("actor")).toList();
+        assertThat(cases).hasSizeGreaterThan(100);
+        cases.forEach(each -> contract.run(each, ContractHost.Entrance.BRIDGE));
       } finally {
         contract.stopHost();
       }

@@ -67,19 +67,19 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
     private boolean hasAnswered; // since the windows were last renewed
   }
 
-  public void setPlaces(long usualPlaces, long sparePlaces) {
+  void setPlaces(long usualPlaces, long sparePlaces) {
     usual = usualPlaces;
     spare = sparePlaces;
   }
 
   /** How many calls of the same object are unanswered. */
-  public int callsLike(LaneCall call) {
+  int callsLike(LaneCall call) {
     ObjectLane lane = lanes.get(call.object);
     return lane == null ? 0 : lane.calls;
   }
 
   /** Returns true if the call is to be sent now. Otherwise it waits, and {@link #next} gives it in its turn. */
-  public boolean add(T added, boolean canSend) {
+  boolean add(T added, boolean canSend) {
     LaneCall call = added;
     ObjectLane lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
     call.lane = lane;
@@ -96,7 +96,7 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
   }
 
   /** Returns a call that is to be sent now; null if there is none. */
-  @SuppressWarnings("unchecked") public // only add() brings calls
+  @SuppressWarnings("unchecked") // only add() brings calls
   T next() {
     LaneCall call = first(waiting);
     if (call != null && !(fits(call, usual) && fitsWindow(call))) {
@@ -113,7 +113,7 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
   }
 
   /** The call is answered, or will never be sent. Does nothing if it is not here. */
-  public void remove(LaneCall call) {
+  void remove(LaneCall call) {
     ObjectLane lane = call.lane;
     if (lane == null) {
       return;
@@ -131,22 +131,22 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
   }
 
   /** The calls that wait, the oldest first. */
-  @SuppressWarnings("unchecked") public // as above
+  @SuppressWarnings("unchecked") // as above
   Set<T> waiting() {
     return (Set<T>) waiting;
   }
 
-  public int inFlight() {
+  int inFlight() {
     return inFlight;
   }
 
   /** Whether the usual places are taken. */
-  public boolean isFull() {
+  boolean isFull() {
     return inFlight >= usual;
   }
 
   /** Call it regularly while calls wait, and then {@link #next}. */
-  public void renewWindows(long nowMs) {
+  void renewWindows(long nowMs) {
     if (nowMs >= windowsEndMs) {
       windowsEndMs = nowMs + WINDOW_MS;
       for (ObjectLane lane : lanes.values()) {

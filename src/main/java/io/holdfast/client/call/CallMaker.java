@@ -74,7 +74,7 @@ public final class CallMaker {
   private final Vertx vertx;
   private final CallPath path;
   private final CallMemory.ClientsMemory clientsMemory;
-  private final CallWindow window; // null if nothing keeps answers, or if the path has its own
+  private final LocalOutlet outlet; // null if nothing keeps answers, or if the path has its own
   private final boolean withdraws = EarlierRules.withdraws();
   private final Set<Future<?>> heldBack = ConcurrentHashMap.newKeySet(); // each completes when a call is sent
   private volatile boolean sendsLastCalls;
@@ -84,7 +84,7 @@ public final class CallMaker {
     this.path = path;
     exceptions = new NamedExceptions(vertx);
     clientsMemory = CallMemory.ClientsMemory.of(vertx);
-    window = path.isLocal() && path.repeats() ? new CallWindow(this, path.opened()) : null;
+    outlet = path.isLocal() && path.repeats() ? new LocalOutlet(this, path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
@@ -136,7 +136,7 @@ public final class CallMaker {
       return null;
     }
     long bytes = WaitingBytes.of(arguments);
-    if (window == null && path.isLocal() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
+    if (outlet == null && path.isLocal() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
       return CallMemory.UNCOUNTED;
     }
     CallMemory taken = clientsMemory.take(object, WaitingBytes.Load.of(arguments, bytes));
@@ -301,17 +301,17 @@ public final class CallMaker {
           + terms.guard().lock() + "', which guards it, was lost: " + loss.name().toLowerCase(Locale.ROOT)));
       return;
     }
-    if (window == null) {
+    if (outlet == null) {
       send(callOf(target, request, deadline));
     } else {
-      window.enter(new CallWindow.WindowCall(target, request, deadline));
+      outlet.waiting.add(new LocalOutlet.LocalCall(target, request, deadline));
     }
   }
 
-  /** Numbers a call that leaves the window. It must then be sent or failed. */
-  ClientCall callOf(CallWindow.WindowCall leaving) {
+  /** Numbers a call that has got its place. It must then be sent or failed. */
+  ClientCall callOf(LocalOutlet.LocalCall leaving) {
     ClientCall call = callOf(leaving.target, leaving.request, path.deadlineToSend(leaving.deadlineMs));
-    call.inWindow = leaving;
+    call.place = leaving;
     return call;
   }
 
@@ -421,8 +421,8 @@ public final class CallMaker {
   /** A numbered call has its answer: no object has to keep it any longer. */
   void answered(ClientCall call) {
     numbers.answered(call.caller().callId());
-    if (call.inWindow != null) {
-      window.left(call.inWindow);
+    if (call.place != null && outlet.waiting.remove(call.place)) {
+      outlet.waiting.sendWaiting();
     }
   }
 

@@ -28,7 +28,7 @@ public final class ClientCall extends Call {
   private final CallMaker calls;
   private final CallRequest request;
   private final boolean knowsOfLoss;
-  CallWindow.WindowCall inWindow; // null unless it has passed one
+  LocalOutlet.LocalCall place; // null unless it has passed that outlet
   private Object converted;
   private Consumer<Runnable> confirmation; // null if the host does not wait for one
   private boolean repeated;

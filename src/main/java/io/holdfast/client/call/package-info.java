@@ -8,10 +8,9 @@
  *   <li>In {@code HeldCalls}, for the proxies and listeners among its arguments.
  *   <li>In its {@code Reference}, until its object is found.
  *   <li>In {@code GivenUpCalls}, if its holder releases something after it has given up an acquisition.
- *   <li>For a place at the host. {@code CallLanes} decides whose turn it is. In the JVM of a cluster's host, the call
- *       waits in the {@code CallWindow}, which any thread may use, and gets its number only when it leaves. Behind a
- *       bridge, it waits with its number in {@code PendingCalls}, which also repeats it. A single host in this JVM
- *       gets the call at once.
+ *   <li>In {@code WaitingCalls}, for a place at the host. In the JVM of a cluster's host, it leaves through the
+ *       {@code LocalOutlet}, and gets its number only then. Behind a bridge, it waits with its number, and leaves
+ *       through {@code PendingCalls}, which repeats it. A single host in this JVM gets the call at once.
  * </ol>
  *
  * <h2>What a call takes</h2>
