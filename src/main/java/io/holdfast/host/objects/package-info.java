@@ -6,9 +6,8 @@
  * mechanism serves a stop, an undeployment and the merge after a split. {@code MoveRoutes} is the cluster's part: who
  * may receive, and how calls follow in order.
  *
- * <p><b>Remembered schemas.</b> They are records in the log of partition 0, and each host exchanges them with the
- * leader of that partition. The version that a type stores before a rollback is recorded in the same way. Start at
- * {@code SchemaRegistry} and {@code Migrations}.
+ * <p><b>The extension.</b> Objects without a verticle, which exist on demand, come from outside the host. Start at
+ * {@code Extension}.
  *
  * <p><b>Pauses.</b> What an operator has paused is a record in the log of every partition. Start at
  * {@code PauseRegistry}. {@code ActorShard}, {@code TaskRelay} and {@code ScheduleRunner} obey it.
