@@ -17,13 +17,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /** Finds the types of the actors that requests are for. Thread-safe. */
-final class ActorApis {
-  private final Host host;
-
-  ActorApis(Host host) {
-    this.host = host;
-  }
-
+record ActorApis(Host host) {
   /** Completes at once if this host has the class. Otherwise it asks the others, each time. */
   Future<ClassApi> of(RoutingContext request, String actor) {
     return host.schemaOf(actor).isPresent() ? Future.succeededFuture(here(actor)) : described(request, actor);

@@ -31,12 +31,9 @@ import java.util.Set;
  * {@code ?convert=true}, the body is read as what a person has typed. Below {@code api/actors/}, arguments and results
  * are {@link UntaggedJson}. Thread-safe.
  */
-final class TypedBodies {
+record TypedBodies(Host host, Calls calls) {
   static final Set<String> MENDS = Set.of("mend_state", "mend_entry");
   static final String CONVERT = "convert";
-
-  private final Host host;
-  private final Calls calls;
 
   /** A call that was made, with what has read its arguments. */
   private record TypedCall(HttpCall call, Decoder input) {
@@ -49,11 +46,6 @@ final class TypedBodies {
         }
       });
     }
-  }
-
-  TypedBodies(Host host, Calls calls) {
-    this.host = host;
-    this.calls = calls;
   }
 
   /** Reads a parameter of the query that is false if it is missing. */

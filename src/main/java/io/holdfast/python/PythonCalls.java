@@ -12,13 +12,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Calls the objects of the host, and the host itself, for Python clients. Thread-safe. */
-final class PythonCalls {
-  private final Host host;
-
-  PythonCalls(Host host) {
-    this.host = host;
-  }
-
+record PythonCalls(Host host) {
   /** Calls an operation; the future completes on whatever thread the call ended at. */
   Future<Value> call(Caller caller, String object, String operation, Arguments arguments) {
     return send(new PythonCall(caller, object, operation, arguments));

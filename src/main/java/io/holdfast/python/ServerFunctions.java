@@ -8,17 +8,12 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The functions of the server itself. Each call has a connection of its own. */
-final class ServerFunctions {
-  private final PythonSetup setup;
-  private final EventLoop loop;
-
-  /** @param loop the event loop of the connections; objects that they create run on it */
-  ServerFunctions(PythonSetup setup, EventLoop loop) {
-    this.setup = setup;
-    this.loop = loop;
-  }
-
+/**
+ * The functions of the server itself. Each call has a connection of its own.
+ *
+ * @param loop the event loop of the connections; objects that they create run on it
+ */
+record ServerFunctions(PythonSetup setup, EventLoop loop) {
   /** A failure reaches the client as a RemoteError. */
   Future<Reply> run(Request request) {
     List<Value> arguments = request.arguments();

@@ -12,17 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Copies the journal of a running host to this machine, one piece after another. */
-final class JournalDownload {
-  private final HostOperations host;
-  private final Path directory;
-
-  /** @param directory an empty directory, which gets the files */
-  JournalDownload(HostOperations host, Path directory) {
-    this.host = host;
-    this.directory = directory;
-  }
-
+/**
+ * Copies the journal of a running host to this machine, one piece after another.
+ *
+ * @param directory an empty directory, which gets the files
+ */
+record JournalDownload(HostOperations host, Path directory) {
   /** Blocks, so it must not run on an event loop. */
   void run(Terminal terminal) throws IOException {
     try (HostFiles source = new HostFiles(host)) {

@@ -18,14 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Describes the contents of a journal for people. */
 @ApiStatus.Internal
-public final class JournalInspection {
+public record JournalInspection(StoppedJournal journal) {
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final StoppedJournal journal;
-
-  public JournalInspection(StoppedJournal journal) {
-    this.journal = journal;
-  }
 
   /** The files, with the sizes, indexes and terms of snapshots and segments. */
   public ObjectNode files() throws IOException {

@@ -8,20 +8,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the objects that calls have created, for one reader, and warns where a constructor may get a field wrong. */
-final class NestedObjects {
+/**
+ * Makes the objects that calls have created, for one reader, and warns where a constructor may get a field wrong.
+ *
+ * @param path where the reader is
+ */
+record NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Collection<String> path) {
   private static final String ADD_CONSTRUCTOR = "add a constructor without parameters, which may be private";
-
-  private final FieldLayouts layouts;
-  private final NestedConstructors constructors;
-  private final Collection<String> path;
-
-  /** @param path where the reader is */
-  NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Collection<String> path) {
-    this.layouts = layouts;
-    this.constructors = constructors;
-    this.path = path;
-  }
 
   /**
    * Returns an object that has the fields which the state lacks.

@@ -14,12 +14,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Notices that a field which is not stored holds data, and would be different after a restore. */
-final class UnstoredFields {
+record UnstoredFields(FieldLayouts layouts, NestedConstructors constructors) {
   static final String MADE_UP = " from guessed arguments, such as an empty collection or null";
   static final String REBUILD = "; rebuild it in the hook afterRestore()";
-
-  private final FieldLayouts layouts;
-  private final NestedConstructors constructors;
 
   /**
    * What the factory has put into a field.
@@ -27,11 +24,6 @@ final class UnstoredFields {
    * @param summary its size or number, which is cheap to compare after each call; null if it has none
    */
   record Start(Object value, Object summary) {
-  }
-
-  UnstoredFields(FieldLayouts layouts, NestedConstructors constructors) {
-    this.layouts = layouts;
-    this.constructors = constructors;
   }
 
   static Start startOf(Slot slot, Object value, FieldLayouts layouts) {

@@ -19,15 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds, cancels and hurries single jobs of a queue. The id of a job is its arrival. */
-final class QueueJobs {
-  private final QueueObject queue;
-  private final QueueState state;
-
-  QueueJobs(QueueObject queue, QueueState state) {
-    this.queue = queue;
-    this.state = state;
-  }
-
+record QueueJobs(QueueObject queue, QueueState state) {
   Future<Optional<QueuedJob<Value>>> job(Value keyOrId) {
     return Future.succeededFuture(alive(arrivalOf(keyOrId))
         .or(() -> Optional.ofNullable(letterOf(keyOrId)).map(QueueJobs::dead)));

@@ -14,15 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Ends and extends the leases of a queue's items. */
-final class QueueLeases {
-  private final QueueObject queue;
-  private final QueueState state;
-
-  QueueLeases(QueueObject queue, QueueState state) {
-    this.queue = queue;
-    this.state = state;
-  }
-
+record QueueLeases(QueueObject queue, QueueState state) {
   Future<Void> acknowledge(long id) {
     requireOwned(id);
     queue.make(new QueueFact.Acknowledged(id));

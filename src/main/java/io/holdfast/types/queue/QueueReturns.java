@@ -10,15 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes back what a caller has taken from a queue and could not receive. */
-final class QueueReturns {
-  private final QueueObject queue;
-  private final QueueState state;
-
-  QueueReturns(QueueObject queue, QueueState state) {
-    this.queue = queue;
-    this.state = state;
-  }
-
+record QueueReturns(QueueObject queue, QueueState state) {
   /** See {@code SharedObject.removal}. It has a fact of protocol 3 only if the state has one. */
   QueueFact removal(QueueFact fact) {
     if (fact instanceof QueueFact.Taken) {

@@ -13,17 +13,7 @@ import java.util.stream.Stream;
  * Adds the jobs of a younger queue behind those of an older one, whatever its maxsize. They get new ids, so a leased
  * job waits again. A job whose key the older queue has is a duplicate, and is left out.
  */
-final class QueueUnion {
-  private final QueueObject queue;
-  private final QueueState state;
-  private final QueueState other;
-
-  QueueUnion(QueueObject queue, QueueState state, QueueState other) {
-    this.queue = queue;
-    this.state = state;
-    this.other = other;
-  }
-
+record QueueUnion(QueueObject queue, QueueState state, QueueState other) {
   Stream<Runnable> steps() {
     return Stream.concat(Stream.concat(other.items.inOrder(), other.outOfOrder())
         .sorted(Comparator.comparingLong(Held::arrival)).map(job -> () -> add(job)),
