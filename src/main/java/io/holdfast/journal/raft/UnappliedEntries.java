@@ -62,7 +62,7 @@ final class UnappliedEntries {
     return (Map<?, ?>) field(field(own, "transactionManager"), "contexts");
   }
 
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+  static Object field(Object owner, String name) throws ReflectiveOperationException {
     Field field = owner.getClass().getDeclaredField(name);
     field.setAccessible(true);
     return field.get(owner);

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.snapshot.Eraser;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -40,8 +39,8 @@ public final class VoterRepairs implements Eraser.Repairs {
     RaftLogBase entries = (RaftLogBase) server.transport().division().orElseThrow(CancellationException::new)
         .getRaftLog();
     try (AutoCloseableLock lock = entries.writeLock()) {
-      Object cache = field(entries, "cache");
-      Object worker = field(entries, "fileLogWorker");
+      Object cache = UnappliedEntries.field(entries, "cache");
+      Object worker = UnappliedEntries.field(entries, "fileLogWorker");
       Object open = method(cache, "getOpenSegment").invoke(cache);
       if (open != null && (int) method(open, "numOfEntries").invoke(open) > 0) {
         Method closeFile = method(worker, "rollLogSegment", open.getClass());
@@ -51,12 +50,6 @@ public final class VoterRepairs implements Eraser.Repairs {
     } catch (ReflectiveOperationException e) {
       throw new IOException("Ratis did not close its segment; use the version of Ratis that Holdfast names", e);
     }
-  }
-
-  private static Object field(Object owner, String name) throws ReflectiveOperationException {
-    Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(owner);
   }
 
   private static Method method(Object owner, String name, Class<?>... parameters) throws NoSuchMethodException {

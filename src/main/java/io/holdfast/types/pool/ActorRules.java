@@ -41,7 +41,8 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
-  public static final ActorRules UNKNOWN = new ActorRules(true, Optional.empty());
+  public static final ActorRules UNKNOWN = new ActorRules(true, Optional.empty(), Optional.empty(), Optional.empty(),
+      Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   static final String KEY = "rules";
   /** A larger one is left out: it only helps to read what people type. */
   private static final int LARGEST_OUTLINE = 64 << 10;
@@ -63,12 +64,6 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
             + "letters, digits and underscores, and a limit of 1 to " + MOST_AT_ONCE + " at once; correct it");
       }
     });
-  }
-
-  /** Without anything else. */
-  public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
-    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */
