@@ -9,9 +9,13 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Repeats a request or a whole backup that has failed, and says so. Thread-safe; blocks. */
+/**
+ * Repeats a request or a whole backup that has failed, and says so. Thread-safe; blocks.
+ *
+ * @param repeats takes each failure after which there will be another attempt
+ */
 @ApiStatus.Internal
-public final class ArchiveRetries {
+public record ArchiveRetries(LongSupplier steadyMs, Pause pause, RandomGenerator random, Consumer<Exception> repeats) {
   private static final long LONGEST_MS = 300_000;
   private static final Backoff PAUSES = new Backoff(1_000, 30_000);
 
@@ -24,19 +28,6 @@ public final class ArchiveRetries {
   public interface Pause {
     /** Returns true if the work must stop. */
     boolean stopsWithin(long ms) throws InterruptedException;
-  }
-
-  private final LongSupplier steadyMs;
-  private final Pause pause;
-  private final RandomGenerator random;
-  private final Consumer<Exception> repeats;
-
-  /** @param repeats takes each failure after which there will be another attempt */
-  public ArchiveRetries(LongSupplier steadyMs, Pause pause, RandomGenerator random, Consumer<Exception> repeats) {
-    this.steadyMs = steadyMs;
-    this.pause = pause;
-    this.random = random;
-    this.repeats = repeats;
   }
 
   /** For somebody who waits: tries again for five minutes, but only if the failure may pass by itself. */

@@ -2,6 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.schema.Fields;
+import io.holdfast.system.LogText;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.Map;
@@ -43,6 +44,6 @@ final class DroppedFields {
 
   /** A worker's text must not begin a line. */
   private static String printable(String name) {
-    return HoldfastException.shortened(name).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+    return LogText.oneLine(HoldfastException.shortened(name));
   }
 }

@@ -21,22 +21,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Runs the operations that objects of every type have. Made for one call. */
-final class CommonOperations implements ServedOperations {
+record CommonOperations(LiveObject live, Turn turn, ObjectState state, ObjectSessions sessions, Expiry expiry)
+    implements ServedOperations {
   private static final int MOST_LISTED = 1000;
-
-  private final LiveObject live;
-  private final Turn turn;
-  private final ObjectState state;
-  private final ObjectSessions sessions;
-  private final Expiry expiry;
-
-  CommonOperations(LiveObject live, Turn turn, ObjectState state, ObjectSessions sessions, Expiry expiry) {
-    this.live = live;
-    this.turn = turn;
-    this.state = state;
-    this.sessions = sessions;
-    this.expiry = expiry;
-  }
 
   @Override
   public Future<DictValue> describe() {

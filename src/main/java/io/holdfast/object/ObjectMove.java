@@ -12,23 +12,11 @@ import java.util.function.Supplier;
  * What an object in memory does when it changes its node. It is frozen while its state travels, so that its calls wait.
  * Then it ends here and gives its calls to the new node, or it is thawed. On the object's context.
  */
-final class ObjectMove {
+record ObjectMove(LiveObject live, TurnQueue turns, Expiry expiry, Supplier<Captured> state) {
   private static final long POLL_MS = 10;
   /** A call that is running, such as a task at a worker, gets so long to finish. */
   private static final long LONGEST_WIND_DOWN_MS = 5_000;
   private static final int STEPS_IN_A_TURN = 1_000;
-
-  private final LiveObject live;
-  private final TurnQueue turns;
-  private final Expiry expiry;
-  private final Supplier<Captured> state;
-
-  ObjectMove(LiveObject live, TurnQueue turns, Expiry expiry, Supplier<Captured> state) {
-    this.live = live;
-    this.turns = turns;
-    this.expiry = expiry;
-    this.state = state;
-  }
 
   /** About how many bytes would travel. */
   long weigh() {

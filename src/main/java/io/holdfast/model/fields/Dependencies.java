@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.reference.RemoteTypes;
 import io.vertx.core.Future;
 import java.io.Closeable;
@@ -50,7 +51,7 @@ public final class Dependencies {
   }
 
   public static boolean include(Class<?> type) {
-    List<Class<?>> all = supertypes(type).toList();
+    List<Class<?>> all = PlainClass.supertypes(type).toList();
     return all.stream().noneMatch(each -> DATA.contains(each.getName()))
         && (Proxy.isProxyClass(type) || CLOSEABLE.contains(type) || all.stream().anyMatch(Dependencies::isListed));
   }
@@ -66,7 +67,7 @@ public final class Dependencies {
     if (Proxy.isProxyClass(type) || type.isAnonymousClass() || type.isHidden()) {
       return false;
     }
-    List<Class<?>> ofVertx = supertypes(type).filter(Dependencies::isOfVertx).toList();
+    List<Class<?>> ofVertx = PlainClass.supertypes(type).filter(Dependencies::isOfVertx).toList();
     boolean isClient = ofVertx.stream().flatMap(each -> Stream.of(each.getMethods()))
         .anyMatch(method -> method.getReturnType() == Future.class);
     return classes.isOfApplication(type) || SETTINGS.stream().anyMatch(each -> each.isAssignableFrom(type))
@@ -82,10 +83,5 @@ public final class Dependencies {
     return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
         || AutoCloseable.class.isAssignableFrom(type) && RemoteTypes.isOfJdk(type) && !CLOSEABLE.contains(type)
         || isOfVertx(type);
-  }
-
-  private static Stream<Class<?>> supertypes(Class<?> type) {
-    return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
-        Stream.of(type.getInterfaces())).flatMap(Dependencies::supertypes));
   }
 }

@@ -241,7 +241,7 @@ public final class PlainClass {
         .filter(each -> proxy == null || !FrameworkProxy.isGenerated(each.getDeclaringClass()));
   }
 
-  static Stream<Class<?>> supertypes(Class<?> type) {
+  public static Stream<Class<?>> supertypes(Class<?> type) {
     return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
         Stream.of(type.getInterfaces())).flatMap(PlainClass::supertypes));
   }

@@ -20,19 +20,12 @@ import java.util.stream.Stream;
 /**
  * Finds the static fields that can change. They are not stored, so a counter among them starts again after a takeover.
  * This is a guess, which only warns. It runs no method of the user's classes.
+ *
+ * @param ofState the classes of the objects in the state
  */
-final class StaticFields {
+record StaticFields(Class<?> root, Collection<Class<?>> ofState) {
   private static final Pattern UNMODIFIABLE = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Persistent");
   private static final int DEEPEST = 3;
-
-  private final Class<?> root;
-  private final Collection<Class<?>> ofState;
-
-  /** @param ofState the classes of the objects in the state */
-  StaticFields(Class<?> root, Collection<Class<?>> ofState) {
-    this.root = root;
-    this.ofState = ofState;
-  }
 
   /** A sentence for each such field of this class and its superclasses, unless they are a library's. */
   List<String> warningsOf(Class<?> type) {
