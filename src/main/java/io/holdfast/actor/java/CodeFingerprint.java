@@ -1,6 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.system.PerClass;
 import io.holdfast.system.UsedMembers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,16 +22,13 @@ import java.util.Set;
 final class CodeFingerprint {
   /** The nearest ones count. A jar may also have all libraries of its application. */
   private static final int MOST_CLASSES = 500;
-  private static final ClassValue<Long> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected Long computeValue(Class<?> actor) {
-      try {
-        return hash(actor);
-      } catch (IOException | IndexOutOfBoundsException | NoSuchAlgorithmException unreadable) {
-        return null;
-      }
+  private static final ClassValue<Long> OF_CLASS = new PerClass<>(actor -> {
+    try {
+      return hash(actor);
+    } catch (IOException | IndexOutOfBoundsException | NoSuchAlgorithmException unreadable) {
+      return null;
     }
-  };
+  });
 
   private CodeFingerprint() {
   }

@@ -14,6 +14,7 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Collection;
@@ -27,12 +28,7 @@ import java.util.function.Function;
  * also read back. A conversion that fails throws {@code Unavailable}, because the earlier class may run the call.
  */
 final class Downgrader {
-  private static final ClassValue<StateModel> OF_RECORD = new ClassValue<>() {
-    @Override
-    protected StateModel computeValue(Class<?> record) {
-      return StateModel.ofActor(record, record);
-    }
-  };
+  private static final ClassValue<StateModel> OF_RECORD = new PerClass<>(record -> StateModel.ofActor(record, record));
 
   /**
    * A value after a downgrade, and after the upgrade of that.

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.object.Failures;
 import io.holdfast.schema.Strictness;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -23,13 +24,8 @@ import java.util.stream.Stream;
 final class InstanceFields {
   /** Of a larger collection only the size and this many items are compared, so that a table slows no call. */
   private static final int ITEMS = 16;
-  private static final ClassValue<OfClass> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected OfClass computeValue(Class<?> type) {
-      return new OfClass(of(type).filter(InstanceFields::isWatched).toList(),
-          of(type).filter(InstanceFields::mayBeLazy).toList());
-    }
-  };
+  private static final ClassValue<OfClass> OF_CLASS = new PerClass<>(type -> new OfClass(
+      of(type).filter(InstanceFields::isWatched).toList(), of(type).filter(InstanceFields::mayBeLazy).toList()));
 
   private final Supplier<Actor<?>> factory;
   private final Strictness strictness;

@@ -7,6 +7,7 @@ import io.holdfast.actor.EntryRange;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.model.SharedType;
 import io.holdfast.schema.Strictness;
+import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;
@@ -25,22 +26,15 @@ import java.util.stream.Stream;
  */
 final class Instances {
   /** The fields in which objects of a class may have other objects. Null if they cannot be read. */
-  private static final ClassValue<Field[]> REFERENCES = new ClassValue<>() {
-    @Override
-    protected Field[] computeValue(Class<?> type) {
-      Field[] fields = fieldsOf(type).toArray(Field[]::new);
-      return Arrays.stream(fields).allMatch(Field::trySetAccessible) ? fields : null;
-    }
-  };
+  private static final ClassValue<Field[]> REFERENCES = new PerClass<>(type -> {
+    Field[] fields = fieldsOf(type).toArray(Field[]::new);
+    return Arrays.stream(fields).allMatch(Field::trySetAccessible) ? fields : null;
+  });
   /** The fields in which objects of a class may have an actor, or its entries. */
-  private static final ClassValue<Field[]> FOR_ACTORS = new ClassValue<>() {
-    @Override
-    protected Field[] computeValue(Class<?> type) {
-      return fieldsOf(type).filter(field -> (Actor.class.isAssignableFrom(field.getType())
+  private static final ClassValue<Field[]> FOR_ACTORS = new PerClass<>(type -> fieldsOf(type)
+      .filter(field -> (Actor.class.isAssignableFrom(field.getType())
           || EntryRange.class.isAssignableFrom(field.getType())
-          || field.getType().isAnnotationPresent(SharedType.class)) && field.trySetAccessible()).toArray(Field[]::new);
-    }
-  };
+          || field.getType().isAnnotationPresent(SharedType.class)) && field.trySetAccessible()).toArray(Field[]::new));
   /** Of a collection only so many items are looked at, so that a large cache slows no call. */
   private static final int ITEMS = 8;
 

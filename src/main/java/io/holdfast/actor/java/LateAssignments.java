@@ -1,6 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.system.PerClass;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.ref.WeakReference;
@@ -26,15 +27,12 @@ final class LateAssignments {
   /** All actors may share a Future that never completes, and a listener cannot be taken back. */
   private static final int MOST_LISTENERS = 10_000;
   private static final Map<Future<?>, Long> LISTENERS = Collections.synchronizedMap(new WeakHashMap<>());
-  private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
-    @Override
-    protected ClassShape computeValue(Class<?> type) {
-      List<Field> all = InstanceFields.of(type).filter(Field::trySetAccessible).toList();
-      return new ClassShape(all.stream().filter(field -> !Modifier.isFinal(field.getModifiers())).toArray(Field[]::new),
-          all.stream().filter(field -> field.getType() == Future.class || field.getType() == Promise.class)
-              .toArray(Field[]::new));
-    }
-  };
+  private static final ClassValue<ClassShape> SHAPES = new PerClass<>(type -> {
+    List<Field> all = InstanceFields.of(type).filter(Field::trySetAccessible).toList();
+    return new ClassShape(all.stream().filter(field -> !Modifier.isFinal(field.getModifiers())).toArray(Field[]::new),
+        all.stream().filter(field -> field.getType() == Future.class || field.getType() == Promise.class)
+            .toArray(Field[]::new));
+  });
 
   private final Field[] assignable;
   private final Field[] futures;

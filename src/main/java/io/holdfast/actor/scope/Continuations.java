@@ -11,6 +11,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.Strictness;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.io.Serializable;
@@ -55,12 +56,8 @@ public final class Continuations {
   private static final List<Class<?>> NUMBERS = List.of(Byte.class, Short.class, Integer.class, Long.class, Float.class,
       Double.class);
   /** The latest check of a function that captures nothing, as {@code Order::charged}. */
-  private static final ClassValue<AtomicReference<Known>> KNOWN = new ClassValue<>() {
-    @Override
-    protected AtomicReference<Known> computeValue(Class<?> function) {
-      return function.isHidden() && function.getDeclaredFields().length == 0 ? new AtomicReference<>() : null;
-    }
-  };
+  private static final ClassValue<AtomicReference<Known>> KNOWN = new PerClass<>(function ->
+      function.isHidden() && function.getDeclaredFields().length == 0 ? new AtomicReference<>() : null);
 
   /** @param continuation null if it has further arguments */
   private record Known(TypeModel own, Type outcome, Continuation continuation) {

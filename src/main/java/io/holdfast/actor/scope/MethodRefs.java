@@ -4,6 +4,7 @@ import io.holdfast.actor.scope.Recorder.Recorded;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.system.PerClass;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
@@ -21,12 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class MethodRefs {
-  private static final ClassValue<AtomicReference<Found>> FOUND = new ClassValue<>() {
-    @Override
-    protected AtomicReference<Found> computeValue(Class<?> function) {
-      return new AtomicReference<>();
-    }
-  };
+  private static final ClassValue<AtomicReference<Found>> FOUND = new PerClass<>(function -> new AtomicReference<>());
 
   /** @param operation null if the function is no reference to an operation of the type */
   private record Found(TypeModel type, OperationModel operation) {

@@ -8,6 +8,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.call.TypedProxies;
 import io.holdfast.schema.Strictness;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -30,18 +31,8 @@ public final class Recorder {
       new Class<?>[] {Future.class}, (proxy, method, arguments) -> {
         throw new BadArguments(COMES_LATER);
       });
-  private static final ClassValue<TypeModel> MODELS = new ClassValue<>() {
-    @Override
-    protected TypeModel computeValue(Class<?> declaration) {
-      return TypeModel.of(declaration);
-    }
-  };
-  private static final ClassValue<TypeModel> OF_TASKS = new ClassValue<>() {
-    @Override
-    protected TypeModel computeValue(Class<?> declaration) {
-      return TypeModel.ofTasks(declaration);
-    }
-  };
+  private static final ClassValue<TypeModel> MODELS = new PerClass<>(TypeModel::of);
+  private static final ClassValue<TypeModel> OF_TASKS = new PerClass<>(TypeModel::ofTasks);
 
   /** A call of a proxy. @param arguments null for none @param returned by the proxy */
   public record Recorded(TypeModel type, OperationModel operation, Object[] arguments, Object returned) {

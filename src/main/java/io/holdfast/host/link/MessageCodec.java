@@ -1,5 +1,6 @@
 package io.holdfast.host.link;
 
+import io.holdfast.system.PerClass;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -20,22 +21,19 @@ import java.util.stream.Stream;
  * nulls at its end. A component is a record, a list, a text, a whole number, a boolean, bytes, or a value as it is.
  */
 final class MessageCodec {
-  private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
-    @Override
-    protected Shape computeValue(Class<?> record) {
-      Method[] components = Stream.of(record.getRecordComponents()).map(RecordComponent::getAccessor)
-          .toArray(Method[]::new);
-      try {
-        Constructor<?> maker = record.getDeclaredConstructor(Stream.of(components).map(Method::getReturnType)
-            .toArray(Class<?>[]::new));
-        AccessibleObject.setAccessible(components, true);
-        maker.setAccessible(true);
-        return new Shape(components, maker);
-      } catch (NoSuchMethodException e) {
-        throw new IllegalStateException(e);
-      }
+  private static final ClassValue<Shape> SHAPES = new PerClass<>(record -> {
+    Method[] components = Stream.of(record.getRecordComponents()).map(RecordComponent::getAccessor)
+        .toArray(Method[]::new);
+    try {
+      Constructor<?> maker = record.getDeclaredConstructor(Stream.of(components).map(Method::getReturnType)
+          .toArray(Class<?>[]::new));
+      AccessibleObject.setAccessible(components, true);
+      maker.setAccessible(true);
+      return new Shape(components, maker);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
     }
-  };
+  });
 
   private record Shape(Method[] components, Constructor<?> maker) {
   }
