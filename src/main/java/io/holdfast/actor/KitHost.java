@@ -15,10 +15,6 @@ import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.call.RequestResults;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectLimits;
-import io.holdfast.object.ObjectType;
-import io.holdfast.object.monitor.CallMeter;
-import io.holdfast.object.quota.QuotaAccount;
-import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -28,7 +24,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -116,32 +111,7 @@ final class KitHost implements ActorHost {
   }
 
   @Override
-  public SessionLedger sessions() {
-    return SessionLedger.NONE;
-  }
-
-  @Override
   public ObjectLimits limits() {
     return limits;
-  }
-
-  @Override
-  public CallMeter meter(ObjectType type) {
-    return CallMeter.NONE;
-  }
-
-  @Override
-  public String refusalOfGrowth() {
-    return null;
-  }
-
-  @Override
-  public String refusalOfObject() {
-    return null;
-  }
-
-  @Override
-  public Map<QuotaAccount, Predicate<String>> quotas() {
-    return Map.of();
   }
 }

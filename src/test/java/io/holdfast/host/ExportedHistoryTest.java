@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -151,7 +152,7 @@ class ExportedHistoryTest {
   }
 
   private void importInto(String data, String export, int partitions) throws IOException {
-    new JournalImport(BuiltInTypes.all(), reader(export)).run(
+    new JournalImport(BuiltInTypes.all(), reader(export), OptionalLong.empty()).run(
         Files.createDirectories(directory.resolve(data)).resolve("journal"),
         partitions == 1 ? PartitionLayout.UNDIVIDED : JournalImport.layoutOf(reader(export), partitions, null));
   }

@@ -9,6 +9,7 @@ import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -49,7 +51,8 @@ class JournalExportTest {
   static String export(Path data, boolean sessions, String... without) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoppedJournal journal = StoppedJournal.open(data.resolve("journal"))) {
-      new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(out), sessions, Set.of(without)).run(read -> { });
+      new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(out), sessions, Set.of(without))
+          .run(read -> { }, Path.of(System.getProperty("java.io.tmpdir")));
     }
     return out.toString(StandardCharsets.UTF_8);
   }
@@ -57,7 +60,8 @@ class JournalExportTest {
   static void importInto(Path data, String export) throws IOException {
     Files.createDirectories(data);
     new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(
-        export.getBytes(StandardCharsets.UTF_8)), 100_000)).run(data.resolve("journal"));
+        export.getBytes(StandardCharsets.UTF_8)), 100_000), OptionalLong.empty())
+        .run(data.resolve("journal"), PartitionLayout.UNDIVIDED);
   }
 
   private void importInto(String name, byte[] export) throws IOException {
@@ -66,8 +70,8 @@ class JournalExportTest {
 
   static void importInto(Path data, byte[] export) throws IOException {
     Files.createDirectories(data);
-    new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(export)))
-        .run(data.resolve("journal"));
+    new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(export)), OptionalLong.empty())
+        .run(data.resolve("journal"), PartitionLayout.UNDIVIDED);
   }
 
   @Test

@@ -19,25 +19,35 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
-/** What actors need of their host. All of it is callable from any thread. */
+/** What actors need of their host. The defaults suit a host without a cluster or limits. Callable from any thread. */
 @ApiStatus.Internal
 public interface ActorHost {
   Journal journal();
 
-  SessionLedger sessions();
+  default SessionLedger sessions() {
+    return SessionLedger.NONE;
+  }
 
   ObjectLimits limits();
 
-  CallMeter meter(ObjectType type);
+  default CallMeter meter(ObjectType type) {
+    return CallMeter.NONE;
+  }
 
   /** Why no actor may grow now, whatever its quotas; null if they may. */
-  String refusalOfGrowth();
+  default String refusalOfGrowth() {
+    return null;
+  }
 
   /** Why the host takes no further object; null if it does. */
-  String refusalOfObject();
+  default String refusalOfObject() {
+    return null;
+  }
 
   /** The quotas, and which names each covers. */
-  Map<QuotaAccount, Predicate<String>> quotas();
+  default Map<QuotaAccount, Predicate<String>> quotas() {
+    return Map.of();
+  }
 
   /** Whether an object that is no actor has this name. */
   boolean hasObject(String name);

@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Describes the classes that run the actors of the cluster. A class of this host or of a worker comes before one of
  * another host. The remembered schemas would not do: they lack the docs, and outlast their classes. Thread-safe.
  */
-@ApiStatus.Internal
-public final class ClassCatalog {
+final class ClassCatalog {
   private static final long LONGEST_WAIT_MS = 2_000;
   private static final int MOST_TYPES = 1_000;
 
@@ -48,7 +46,7 @@ public final class ClassCatalog {
    * Describes these types, or all if there are none, sorted by type. A host that does not answer soon, or has version
    * 0.4, adds nothing.
    */
-  public Future<List<ActorDescription>> describe(List<String> types) {
+  Future<List<ActorDescription>> describe(List<String> types) {
     if (types.size() > MOST_TYPES) {
       throw new BadArguments("'types' has " + types.size() + " names; ask for at most " + MOST_TYPES + " at a time");
     }

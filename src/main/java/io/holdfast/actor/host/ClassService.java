@@ -32,12 +32,12 @@ public record ClassService(HostedActors actors) {
     if (!StateService.mayWatchSome(asked, type)) {
       asked.require(Right.HOST_READS, "actor_schemas", null);
     }
-    return actors.schemas().of(type);
+    return actors.schemas.of(type);
   }
 
   @Needs(Right.OWN_CHECK)
   Future<List<ActorDescription>> actorClasses(HostCall asked, List<String> types) {
-    return actors.catalog().describe(types)
+    return actors.catalog.describe(types)
         .map(all -> asked.isTrusted() ? all : all.stream().flatMap(each -> shown(asked, each)).toList());
   }
 
@@ -68,7 +68,7 @@ public record ClassService(HostedActors actors) {
   @Needs(Right.OWN_CHECK)
   Future<Long> beginMigration(HostCall asked, String type, Optional<Long> to) {
     asked.require(Right.EDIT, "begin_migration", type + "/*");
-    return actors.migrations().begin(type, to);
+    return actors.migrations.begin(type, to);
   }
 
   @Needs(Right.OWN_CHECK)

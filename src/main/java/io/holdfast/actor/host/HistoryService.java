@@ -25,11 +25,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Reads the history of actors at the leaders of their partitions. Thread-safe. */
-@ApiStatus.Internal
-public final class HistoryService {
+final class HistoryService {
   /** Pages that this host reads, or has yet to. */
   static final int MOST_PAGES = 16;
 
@@ -48,7 +46,7 @@ public final class HistoryService {
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
 
-  public HistoryService(HostedActors actors, Directory directory) {
+  HistoryService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
     directory.answerAsLeader(ReadHistory.class, partition -> (from, said) -> here(partition, said.query, false));

@@ -74,6 +74,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class HostedActors implements OnDemandObjects {
+  final SchemaRegistry schemas;
+  final ClassCatalog catalog;
+  final Migrations migrations;
   private final ActorClasses classes;
   private final List<Loop> loops;
   private final LocalObjects objects;
@@ -83,9 +86,6 @@ public final class HostedActors implements OnDemandObjects {
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final Map<Integer, Journal> logs = new ConcurrentHashMap<>(); // likewise
   private final OfferedActors offered;
-  private final SchemaRegistry schemas;
-  private final ClassCatalog catalog;
-  private final Migrations migrations;
   private final PauseRegistry pauses;
   private final BatchConverter converter;
   private final Pacer pacer;
@@ -110,20 +110,8 @@ public final class HostedActors implements OnDemandObjects {
     poolHost = new OfPool();
   }
 
-  SchemaRegistry schemas() {
-    return schemas;
-  }
-
-  ClassCatalog catalog() {
-    return catalog;
-  }
-
   private void pausesChanged() {
     tables().forEach(ActorTable::pausesChanged);
-  }
-
-  Migrations migrations() {
-    return migrations;
   }
 
   /** Completes when this host knows the class of the type, if there is one. The reader may be null. */

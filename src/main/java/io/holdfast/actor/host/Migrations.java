@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +37,7 @@ import org.slf4j.LoggerFactory;
  * to be <i>admitted</i> before it stores anything. The rollback continues if the code has the fingerprint of code that
  * has begun it, or if an admitted later class still runs. Otherwise it ends.
  */
-@ApiStatus.Internal
-public final class Migrations {
+final class Migrations {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.Migrations");
   private static final long LONGEST_QUESTION_MS = 10_000;
 
@@ -85,7 +83,7 @@ public final class Migrations {
   }
 
   /** Gives the version that the type stores from now on, when all hosts know it. Callable from any thread. */
-  public Future<Long> begin(String type, Optional<Long> to) {
+  Future<Long> begin(String type, Optional<Long> to) {
     if (to.orElse(1L) < 1) {
       throw new BadArguments("versions start at 1; leave 'to' out for the version of the class");
     }
@@ -122,7 +120,7 @@ public final class Migrations {
   }
 
   /** Completes when code that has just started may store values of the type. Callable from any thread. */
-  public Future<?> admit(String type, Long fingerprint) {
+  Future<?> admit(String type, Long fingerprint) {
     return clock.ask(() -> directory.askLeader(0, new AdmitCode(type, fingerprint))).transform(answer -> {
       if (answer.succeeded()) {
         schemas.adopt(answer.result());
@@ -176,7 +174,7 @@ public final class Migrations {
   }
 
   /** Call this every second. */
-  public void look() {
+  void look() {
     admissions.values().removeIf(known -> classes.find(known.code.name()) != known.code);
     for (TypeSchemas type : schemas.all()) {
       if (type.storedVersion() > 0) {

@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +37,7 @@ import org.slf4j.LoggerFactory;
  * after a restart. The host that has the dict tells the other nodes its version, and these read it when that has
  * changed. Where no worker has ever offered a type, there is no dict and no message. Thread-safe.
  */
-@ApiStatus.Internal
-public final class OfferedActors {
+final class OfferedActors {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.OfferedActors");
   private static final String NAME = "holdfast.actor-types";
   private static final int MOST_TYPES = 1_000;
@@ -76,7 +74,7 @@ public final class OfferedActors {
   }
 
   /** Stores these types. Completes when the nodes know them. */
-  public Future<Void> publish(DictValue types) {
+  Future<Void> publish(DictValue types) {
     return inOrder(() -> {
       if (classes.countWith(types) > MOST_TYPES) {
         throw new TooLarge("workers have offered " + MOST_TYPES + " types of actors, the limit; remove unused ones "
@@ -90,7 +88,7 @@ public final class OfferedActors {
   }
 
   /** Call it at the start, and every second. Completes when this host knows what its own dict has. */
-  public Future<Void> look() {
+  Future<Void> look() {
     LocalObject dict = objects.entry(NAME);
     return dict == null ? Future.succeededFuture() : dict.made().compose(running -> {
       directory.otherNodes().stream().filter(told::add)
@@ -100,7 +98,7 @@ public final class OfferedActors {
   }
 
   /** Runs a call of an actor. If its class is unknown, this node may have just started, and reads the dict first. */
-  public void whenKnown(String type, Runnable call) {
+  void whenKnown(String type, Runnable call) {
     if (!held.containsKey(type) && (classes.model(type) != null || directory.decides() && !objects.has(NAME))) {
       call.run();
       return;

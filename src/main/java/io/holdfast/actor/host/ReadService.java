@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The operations that read actors. Each search becomes a {@link SearchRequest}.
@@ -40,8 +39,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param reader for whom {@code read_as} runs the operation; otherwise null
  * @param follows whether that reader waits for a state, and so asks again after {@code Unavailable}
  */
-@ApiStatus.Internal
-public record ReadService(HostedActors actors, StateService states, SearchService searches, StateReader reader,
+record ReadService(HostedActors actors, StateService states, SearchService searches, StateReader reader,
     boolean follows) implements HostService.ResultFilter {
   /** The operations that {@code read_as} runs. */
   static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries", "search_states",
@@ -51,7 +49,7 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
   private static final int MOST_FIELDS = 10_000;
   private static final int MOST_STATES = 1_000;
 
-  public ReadService(HostedActors actors, StateService states, SearchService searches) {
+  ReadService(HostedActors actors, StateService states, SearchService searches) {
     this(actors, states, searches, null, false);
   }
 

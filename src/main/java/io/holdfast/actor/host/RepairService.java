@@ -20,11 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Lists, retries and discards the failed and waiting messages of actors. Thread-safe. */
-@ApiStatus.Internal
-public final class RepairService {
+final class RepairService {
   record Query(String prefix, String after, int limit) {
   }
 
@@ -40,7 +38,7 @@ public final class RepairService {
   private final HostedActors actors;
   private final Directory directory;
 
-  public RepairService(HostedActors actors, Directory directory) {
+  RepairService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
     directory.answer(ListFailed.class,

@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +37,7 @@ import org.slf4j.LoggerFactory;
  * It does so when its classes change, and every second. A host with a copy of the partition also takes the records from
  * its replay, so it has them before its first call. Thread-safe.
  */
-@ApiStatus.Internal
-public final class SchemaRegistry {
+final class SchemaRegistry {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.host.objects.SchemaRegistry");
   /** The levels of nesting that messages and exports may add to a schema. */
   private static final int LEVELS_AROUND = 8;
@@ -86,10 +84,10 @@ public final class SchemaRegistry {
   // ---------------------------------------------------------------- at every host
 
   /** Call this when the host can reach a leader. With partitions, the host may have had no records to replay. */
-  public Future<Void> open() {
+  Future<Void> open() {
     classes.schemas().whenNoted(this::report);
     look();
-    return directory.partitions() == 1 ? Future.succeededFuture() : clock.atMost(LONGEST_WAIT_MS, exchange());
+    return directory.partitions() == 1 ? Future.succeededFuture() : refresh();
   }
 
   /** Each exchange has all unstored schemas, so a thousand new types must not begin a thousand exchanges. */
@@ -99,7 +97,7 @@ public final class SchemaRegistry {
   }
 
   /** Call this every second. */
-  public void look() {
+  void look() {
     if (exchanges.get() == 0 && !classes.schemas().isEmpty()) {
       exchange();
     }
@@ -115,19 +113,19 @@ public final class SchemaRegistry {
   }
 
   /** Fetches the records that this host lacks, but does not wait long for the leader. */
-  public Future<Void> refresh() {
+  Future<Void> refresh() {
     return clock.atMost(LONGEST_WAIT_MS, exchange());
   }
 
   /** Answers with what this host knows if the leader does not answer soon. */
-  public Future<ActorSchemas> of(String name) {
+  Future<ActorSchemas> of(String name) {
     return refresh().map(current -> new ActorSchemas(
         classes.runningSchema(name).map(ClassSchema::toValue), known(name),
         Optional.of(committed(name).storedVersion()).filter(version -> version > 0)));
   }
 
   /** Returns the schemas that readers at this host use, the oldest first. */
-  public List<Value> known(String name) {
+  List<Value> known(String name) {
     return classes.schemas().of(name).stream().<Value>map(ClassSchema::toValue).toList();
   }
 

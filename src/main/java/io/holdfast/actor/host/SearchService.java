@@ -26,11 +26,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Plans each search, carries its slices to the leaders, and runs them there. Thread-safe. */
-@ApiStatus.Internal
-public final class SearchService {
+final class SearchService {
   /** Slices that this host reads, or has yet to. */
   private static final int MOST_SLICES = 1_024;
   /** These share so many actors, so that the heap suffices for many searches at once. */
@@ -42,7 +40,7 @@ public final class SearchService {
   private final Clock clock;
   private final AtomicInteger slices = new AtomicInteger();
 
-  public SearchService(HostedActors actors, Directory directory, Clock clock) {
+  SearchService(HostedActors actors, Directory directory, Clock clock) {
     this.clock = clock;
     this.actors = actors;
     this.directory = directory;

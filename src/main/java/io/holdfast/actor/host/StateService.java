@@ -48,11 +48,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Reads and mends the states of single actors, wherever they run, and lists their stored calls. Thread-safe. */
-@ApiStatus.Internal
-public final class StateService {
+final class StateService {
   private static final int READS_THROUGH_FAILOVERS = 3;
   private static final int MOST_TYPES = 1_000;
 
@@ -70,7 +68,7 @@ public final class StateService {
   private final Directory directory;
   private final SearchService searches;
 
-  public StateService(HostedActors actors, Directory directory, SearchService searches) {
+  StateService(HostedActors actors, Directory directory, SearchService searches) {
     this.actors = actors;
     this.directory = directory;
     this.searches = searches;

@@ -27,9 +27,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Gives the stored states of durable objects and singletons to their new classes, on this machine. Blocks. */
+/**
+ * Gives the stored states of durable objects and singletons to their new classes, on this machine. Blocks.
+ *
+ * @param typeNames names the type as a deployment does. It throws if a host would refuse the class
+ */
 @ApiStatus.Internal
-public final class ObjectPreflight {
+public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames, Findings report) {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
   private static final Pattern FIELD = Pattern.compile("\\bfield (\\S*[^\\s,;:.])");
@@ -40,19 +44,6 @@ public final class ObjectPreflight {
 
     /** The answer of the object's operation {@code facts} from the number 0, which has the present state. */
     Future<DictValue> facts(String object);
-  }
-
-  private final StoredObjects host;
-  private final Vertx vertx;
-  private final Function<Recipe, String> typeNames;
-  private final Findings report;
-
-  /** Takes the function with which a deployment names the type. It throws if a host would refuse the class. */
-  public ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames, Findings report) {
-    this.host = host;
-    this.vertx = vertx;
-    this.typeNames = typeNames;
-    this.report = report;
   }
 
   /** Throws {@link HoldfastException} if the host stays unavailable. */

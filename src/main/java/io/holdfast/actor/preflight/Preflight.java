@@ -294,7 +294,7 @@ public final class Preflight {
       Callee source = Callee.of(call.resultOf().get());
       SchemaChanges its = changes.get(declaring(source));
       all.addAll(its == null ? own.ofOutcome(callee.name, parameter)
-          : own.ofOutcome(callee.name, parameter, source.resultIn(its.running), source.resultIn(its.next)));
+          : own.ofOutcome(callee.name, parameter, source.resultIn(its.running()), source.resultIn(its.next())));
     }
     return all;
   }

@@ -20,18 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Compares the new schema of one type with the running one, for what no stored value shows. */
-final class SchemaChanges {
-  final ClassSchema running;
-  final ClassSchema next;
-
-  private final Declared type;
-
-  SchemaChanges(Declared type, ClassSchema running, ClassSchema next) {
-    this.type = type;
-    this.running = running;
-    this.next = next;
-  }
-
+record SchemaChanges(Declared type, ClassSchema running, ClassSchema next) {
   /** @param ofPrograms the severity of what running callers and consumers would meet */
   void addOfPrograms(Findings report, Severity ofPrograms) {
     running.operations().forEach((name, old) -> {

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Takes an actor through the phases of one operation after the other. If the operation's code succeeds, its effects are
@@ -222,10 +221,6 @@ final class ActorObject extends FactObject {
 
   void requireAllReadable(List<ActorFact> facts) {
     facts.forEach(this::requireReadable);
-  }
-
-  Stream<Queued> queuedCalls() {
-    return queued();
   }
 
   /** Null unless the Future of an operation is awaited. */

@@ -41,19 +41,13 @@ import org.jetbrains.annotations.ApiStatus;
  * and aborts operations. Callable from any thread; the futures complete on any.
  */
 @ApiStatus.Internal
-public final class ActorRepair {
+public record ActorRepair(ActorTable table) {
   /** Before its name, in the id of a reminder that waits. */
   private static final String REMINDER = "reminder:";
   /** Loaded for one page. */
   private static final int MOST_ACTORS = 100;
   /** Of the messages that are read for one page, or for one turn of a retry. */
   private static final int MOST_BYTES = 4 << 20;
-
-  private final ActorTable table;
-
-  public ActorRepair(ActorTable table) {
-    this.table = table;
-  }
 
   /** Of one actor: what has an id, or all. */
   private record Chosen(List<MessageFailed> failed, List<Pending> messages, List<Retry> reminders) {

@@ -41,6 +41,7 @@ import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.system.MappedIterator;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -433,19 +434,8 @@ public final class ActorTable implements OnDemandTable {
   @Override
   public Iterator<Map.Entry<String, Made>> inHeapFrom(String name, boolean inclusive) {
     Iterator<ActorCell> rest = cells.tailMap(name, inclusive).values().iterator();
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return rest.hasNext();
-      }
-
-      @Override
-      public Map.Entry<String, Made> next() {
-        ActorCell cell = rest.next();
-        return new AbstractMap.SimpleEntry<>(cell.name,
-            cell.exists() ? new Made(cell.name, cell.incarnation, cell.counts.type, FactObject.NO_OPTIONS) : null);
-      }
-    };
+    return new MappedIterator<>(rest, cell -> new AbstractMap.SimpleEntry<>(cell.name,
+        cell.exists() ? new Made(cell.name, cell.incarnation, cell.counts.type, FactObject.NO_OPTIONS) : null));
   }
 
   /** All types that have a class or actors, sorted. */
@@ -630,7 +620,7 @@ public final class ActorTable implements OnDemandTable {
         .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
     // A turn whose entries were read may still run. The snapshot waits for its record only if the journal has that.
     return () -> all.next().compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
-        .compose(one -> one.isEmpty() ? onEachShard(shard -> { }).map(one) : Future.succeededFuture(one)).map(actor -> {
+        .compose(one -> one.isEmpty() ? afterRunningTurns().map(one) : Future.succeededFuture(one)).map(actor -> {
           requireOpen(); // else some may have been left out
           return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat))
               .map(state -> EntryFacts.withEntries(state, file.entries()));
@@ -682,7 +672,7 @@ public final class ActorTable implements OnDemandTable {
    */
   public void uncount() {
     totals.book(false);
-    onEachShard(shard -> { }).onComplete(quiet -> { // no call that runs may miss its actor
+    afterRunningTurns().onComplete(quiet -> { // no call that runs may miss its actor
       cells.clear();
       byName.clear();
     });

@@ -72,10 +72,6 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     }
   }
 
-  public ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer, Executor later) {
-    this(space, idleBytes, mostLoaded, reader, writer, later, Runtime.getRuntime().maxMemory());
-  }
-
   /** Without spare heap. */
   public ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer, Executor later,
       long heapBytes) {

@@ -7,6 +7,7 @@ import io.holdfast.actor.store.SpaceChanges.ManyChanges;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.object.loop.Loop;
+import io.holdfast.system.MappedIterator;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.UncheckedIOException;
@@ -522,18 +523,7 @@ public final class EntryStore {
     byte[] low = EntryBytes.join(prefix, range.low());
     byte[] high = EntryBytes.join(prefix, range.high());
     Cursor<byte[], byte[]> keys = open.entries.cursor(descending ? high : low, descending ? low : high, descending);
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return keys.hasNext();
-      }
-
-      @Override
-      public Map.Entry<byte[], byte[]> next() {
-        byte[] key = keys.next(); // a cursor includes both of its ends
-        return Map.entry(Arrays.copyOfRange(key, prefix.length, key.length),
-            Arrays.equals(key, high) ? EntryBytes.REMOVED : keys.getValue());
-      }
-    };
+    return new MappedIterator<>(keys, key -> Map.entry(Arrays.copyOfRange(key, prefix.length, key.length),
+        Arrays.equals(key, high) ? EntryBytes.REMOVED : keys.getValue())); // a cursor includes both of its ends
   }
 }

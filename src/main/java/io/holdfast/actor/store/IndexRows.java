@@ -6,6 +6,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.SortKey;
+import io.holdfast.system.MappedIterator;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,17 +70,7 @@ public final class IndexRows {
     @Override
     public Iterator<String> between(String low, String high, boolean descends) {
       Iterator<String> rows = map.cursor(root, id + (descends ? high : low), id + (descends ? low : high), descends);
-      return new Iterator<>() {
-        @Override
-        public boolean hasNext() {
-          return rows.hasNext();
-        }
-
-        @Override
-        public String next() {
-          return rows.next().substring(id.length());
-        }
-      };
+      return new MappedIterator<>(rows, row -> row.substring(id.length()));
     }
 
     @Override

@@ -101,11 +101,6 @@ public final class JournalExport {
     this.without = without;
   }
 
-  /** As {@link #run(LongConsumer, Path)}, with the system's directory for temporary files. */
-  public EndLine run(LongConsumer read) throws IOException {
-    return run(read, Path.of(System.getProperty("java.io.tmpdir")));
-  }
-
   /**
    * Writes the export.
    *

@@ -103,15 +103,10 @@ public final class JournalImport {
   private long answers;
   private long drops;
 
-  /** An import for a planned move, which keeps all numbers and sessions. */
-  public JournalImport(Collection<ObjectType> types, ExportReader in) {
-    this(types, in, OptionalLong.empty());
-  }
-
   /**
    * @param types the known types; the changes of other types are copied unchecked
    * @param wallMs the present time, if the export may be of an earlier one. Then numbers jump to a {@link NumberFloor},
-   *     and the {@link EarlierSessions} end. Empty for a planned move
+   *     and the {@link EarlierSessions} end. Empty for a planned move, which keeps all numbers and sessions
    */
   public JournalImport(Collection<ObjectType> types, ExportReader in, OptionalLong wallMs) {
     this.types = types;
@@ -138,14 +133,10 @@ public final class JournalImport {
    * Reads the export and makes the journal.
    *
    * @param directory where to make the journal, as in {@link JournalOptions#getDirectory}
+   * @param partitions undivided, or from {@link #layoutOf} the same export
    * @throws BadExport if a line is wrong
    * @throws BadJournal if the journal cannot be made there
    */
-  public EndLine run(Path directory) throws IOException {
-    return run(directory, PartitionLayout.UNDIVIDED);
-  }
-
-  /** As above, for a cluster with partitions. @param partitions from {@link #layoutOf} the same export */
   public EndLine run(Path directory, PartitionLayout partitions) throws IOException {
     layout = partitions;
     header = header(in);

@@ -19,15 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes a {@link Placement} of what the hosts have said about their copies. Thread-safe. */
-final class Census {
-  private final Peers peers;
-  private final Layouts layouts;
-
-  Census(Peers peers, Layouts layouts) {
-    this.peers = peers;
-    this.layouts = layouts;
-  }
-
+record Census(Peers peers, Layouts layouts) {
   /** @param isLost whether a host that is away has been so for too long */
   Placement take(Predicate<String> isLost) {
     PartitionLayout layout = layouts.current();

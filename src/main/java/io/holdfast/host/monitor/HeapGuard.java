@@ -50,13 +50,8 @@ public final class HeapGuard {
    * @param nowMs a clock that only moves forward
    * @param collect collects garbage on another thread
    * @param collections how often the JVM has collected garbage
+   * @param collectHere collects garbage on the calling thread
    */
-  HeapGuard(long heapBytes, long reserveBytes, LongSupplier usedBytes, LongSupplier nowMs,
-      Supplier<Future<?>> collect, LongSupplier collections) {
-    this(heapBytes, reserveBytes, usedBytes, nowMs, collect, collections, () -> { });
-  }
-
-  /** The same with a way to collect garbage on the calling thread. */
   HeapGuard(long heapBytes, long reserveBytes, LongSupplier usedBytes, LongSupplier nowMs,
       Supplier<Future<?>> collect, LongSupplier collections, Runnable collectHere) {
     this.collectHere = collectHere;

@@ -13,19 +13,14 @@ import java.util.Set;
 /**
  * Finds out which programs of this machine have connected, for clients that do not say: stock Python programs all call
  * themselves MainProcess. Works on Linux, for processes that this one may look at; others are not found.
+ *
+ * @param proc the directory in which the kernel describes the processes: {@code /proc}
  */
-final class LocalPrograms {
+record LocalPrograms(Path proc) {
   private static final String CONNECTED = "01";
   /** 127.0.0.1 as the kernel writes it, also within an IPv6 address, and ::1. */
   private static final List<String> LOOPBACK = List.of("0100007F", "0000000000000000FFFF00000100007F",
       "00000000000000000000000001000000");
-
-  private final Path proc;
-
-  /** @param proc the directory in which the kernel describes the processes: {@code /proc} */
-  LocalPrograms(Path proc) {
-    this.proc = proc;
-  }
 
   /**
    * Looks at all processes once. Blocks.

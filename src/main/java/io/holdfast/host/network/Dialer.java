@@ -16,15 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Opens TCP connections for links. Runs on the core's thread. */
-final class Dialer {
+record Dialer(CoreThread core) {
   /** TCP repeats its first packet after a second. A new attempt notices sooner that the network is back. */
   private static final int CONNECT_MS = 600;
-
-  private final CoreThread core;
-
-  Dialer(CoreThread core) {
-    this.core = core;
-  }
 
   /** Whether the machine has answered that nobody listens there. */
   static boolean isRefusal(Throwable failure) {

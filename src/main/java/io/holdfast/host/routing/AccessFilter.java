@@ -44,21 +44,9 @@ import java.util.stream.Collectors;
  * Lets those calls of users pass that their permissions allow, before they are sent on their way. Calls of everybody
  * else never come here: whoever has the shared key or runs in a JVM of the cluster is trusted. Thread-safe.
  */
-final class AccessFilter {
+record AccessFilter(Router router, LocalObjects objects, ObjectService host, Connections sessions) {
   /** The most objects that one call of a user can pass as proxies. */
   private static final int MOST_PASSED = 10_000;
-
-  private final Router router;
-  private final LocalObjects objects;
-  private final ObjectService host;
-  private final Connections sessions;
-
-  AccessFilter(Router router, LocalObjects objects, ObjectService host, Connections sessions) {
-    this.router = router;
-    this.objects = objects;
-    this.host = host;
-    this.sessions = sessions;
-  }
 
   void call(Call call, Principal user) {
     Session session = call.caller().session() == null ? null : sessions.find(call.caller().session());

@@ -30,7 +30,7 @@ class ParallelReadTest {
       task.run();
     }).start();
     ActorFile file = new ReplayedActors(new ActorDisk(new SlowDisk().in(directory).space(), 0, 1, readers,
-        Runnable::run, never -> { })).file;
+        Runnable::run, never -> { }, Runtime.getRuntime().maxMemory())).file;
     List<String> names = IntStream.range(0, 64).mapToObj(n -> "a/" + n).toList();
     names.forEach(name -> file.put(new IdleActor(new Captured(StoredActor.made(name, 1 + names.indexOf(name)), 1,
         List.of(), List.of(), List.of(), new Object[] {new byte[stateBytes]}, null), Summary.NOTHING)));

@@ -125,8 +125,8 @@ class ActorFileSizeTest {
   @Test
   void entriesThatAreRemovedOrClearedFreeTheFileThoughNothingFollows() {
     ActorDisk tight = disk.in(directory);
-    file = new ActorFile(new ActorDisk(tight.space(), 8 * MB, 1, tight.reader(), tight.writer(), tight.later()),
-        () -> 1);
+    file = new ActorFile(new ActorDisk(tight.space(), 8 * MB, 1, tight.reader(), tight.writer(), tight.later(),
+        Runtime.getRuntime().maxMemory()), () -> 1);
     for (int key = 0; key < 3_000; key++) {
       setEntry(key, bytes(5_000));
     }

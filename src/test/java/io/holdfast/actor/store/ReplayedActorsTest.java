@@ -27,7 +27,8 @@ class ReplayedActorsTest {
     AtomicLong packings = new AtomicLong(); // whoever packs an actor asks whether its session lives
     ReplayedActors actors = new ReplayedActors((session, latest) -> packings.incrementAndGet() > 0,
         () -> PartitionLayout.UNDIVIDED,
-        new ActorDisk(null, Long.MAX_VALUE, 4 * RUNTIMES, Runnable::run, Runnable::run, never -> { }), Map.of());
+        new ActorDisk(null, Long.MAX_VALUE, 4 * RUNTIMES, Runnable::run, Runnable::run, never -> { },
+            Runtime.getRuntime().maxMemory()), Map.of());
     for (int round = 0; round <= ROUNDS; round++) {
       for (int actor = 1; actor <= ACTORS; actor++) {
         actors.replay(round == 0 ? StoredActor.made("Account/" + actor, actor) : new StoredRecord.Turn(actor, round,

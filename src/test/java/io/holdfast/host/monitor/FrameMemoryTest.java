@@ -23,7 +23,7 @@ class FrameMemoryTest {
     Promise<Void> done = Promise.promise();
     collections.add(done);
     return done.future();
-  }, () -> 0);
+  }, () -> 0, () -> { });
   private final FrameMemory memory = new FrameMemory(heap, clock);
 
   private Claim claim(int megabytes) {

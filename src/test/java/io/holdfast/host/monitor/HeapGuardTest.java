@@ -16,7 +16,7 @@ class HeapGuardTest {
     Promise<Void> done = Promise.promise();
     collections.add(done);
     return done.future();
-  }, () -> ownCollections);
+  }, () -> ownCollections, () -> { });
 
   @Test
   void garbageThatTheJvmCollectsByItselfCausesNoCollection() {
@@ -124,7 +124,7 @@ class HeapGuardTest {
   void whenNoneCanBeAskedForItIsFull() {
     HeapGuard broken = new HeapGuard(110, 10, () -> used, () -> now, () -> {
       throw new OutOfMemoryError("in a test");
-    }, () -> ownCollections);
+    }, () -> ownCollections, () -> { });
     used = 101;
     assertThat(broken.isFull()).isTrue();
     assertThat(broken.isFull()).isTrue();
