@@ -65,8 +65,7 @@ final class ClusterConverter implements BatchConverter {
           long pauseMs = BACKOFF.pauseMs(failures);
           boolean lasts = why instanceof Failed || why instanceof TooLarge || why instanceof BadArguments;
           return lasts || clock.nowMs() + pauseMs >= deadlineMs ? Future.failedFuture(why)
-              : Future.future(over -> clock.after(pauseMs, over::complete))
-                  .compose(over -> attempt(batch, deadlineMs, failures + 1));
+              : clock.pause(pauseMs).compose(over -> attempt(batch, deadlineMs, failures + 1));
         });
   }
 

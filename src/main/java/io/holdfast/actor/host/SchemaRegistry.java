@@ -75,10 +75,7 @@ final class SchemaRegistry {
     this.directory = directory;
     this.clock = clock;
     directory.answerAsLeader(ExchangeSchemas.class, partition -> (from, said) -> answer(said));
-    directory.answer(SchemasStored.class, (from, said) -> {
-      adopt(said.type);
-      return Future.succeededFuture();
-    });
+    directory.answer(SchemasStored.class, Message.notice((from, said) -> adopt(said.type)));
   }
 
   // ---------------------------------------------------------------- at every host

@@ -99,10 +99,7 @@ public final class BackupReports {
       log.warn("journal/backups.json is damaged, so this host does not know the age of the last backup. The next "
           + "backup writes the file again");
     }
-    directory.answer(Report.class, (from, report) -> {
-      take(report);
-      return Future.succeededFuture();
-    });
+    directory.answer(Report.class, Message.notice((from, report) -> take(report)));
     directory.answer(Forget.class, (from, said) -> Future.succeededFuture(drop(said.archive)));
   }
 

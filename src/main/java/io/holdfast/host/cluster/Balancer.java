@@ -230,7 +230,6 @@ final class Balancer {
       return Future.failedFuture(new Unknown("host " + host + " is being emptied, and may still keep copies; do not "
           + "stop it before 'holdfast cluster status' shows that it has none"));
     }
-    return Future.<Void>future(passed -> clock.after(LOOK_WHILE_EMPTYING_MS, passed::complete))
-        .compose(passed -> whenEmpty(host, untilMs));
+    return clock.pause(LOOK_WHILE_EMPTYING_MS).compose(passed -> whenEmpty(host, untilMs));
   }
 }

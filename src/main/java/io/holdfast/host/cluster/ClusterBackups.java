@@ -49,8 +49,7 @@ final class ClusterBackups {
   private Future<JournalCopy> copy(int attempts) {
     return ofEach(WAIT_FOR_LEADERS_MS, "it has no leader that answers", partition -> cores.get(partition).whenLed())
         .compose(led -> new Copy().make().recover(e -> attempts == 1 ? Future.failedFuture(e)
-            : Future.<Void>future(paused -> clock.after(PAUSE_MS, paused::complete))
-                .compose(paused -> copy(attempts - 1))));
+            : clock.pause(PAUSE_MS).compose(paused -> copy(attempts - 1))));
   }
 
   /** Takes a step for each partition. Ends on the core's thread, as soon as one fails, and names that one. */

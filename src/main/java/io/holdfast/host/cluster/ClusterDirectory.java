@@ -283,8 +283,7 @@ public final class ClusterDirectory implements Directory {
         || cores.first().forwarder.isIdle() && !link.hasCalls()) {
       return Future.succeededFuture();
     }
-    return Future.future(paused -> clock.after(ANSWERS_POLL_MS, paused::complete))
-        .compose(paused -> awaitAnswers(untilMs));
+    return clock.pause(ANSWERS_POLL_MS).compose(paused -> awaitAnswers(untilMs));
   }
 
   private Future<Void> resign() {

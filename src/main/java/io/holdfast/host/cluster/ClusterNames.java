@@ -70,15 +70,11 @@ final class ClusterNames {
           }
           return places.claim(said.name, from, local.objects()::has);
         }));
-    link.answer(leadership.partition(), Release.class, (from, said) -> {
-      places.forget(said.name, from);
-      return Future.succeededFuture();
-    });
-    link.answer(leadership.partition(), Lose.class, (from, said) -> {
+    link.answer(leadership.partition(), Release.class, Message.notice((from, said) -> places.forget(said.name, from)));
+    link.answer(leadership.partition(), Lose.class, Message.notice((from, said) -> {
       local.objects().lose(said.name, new ObjectGone("'" + said.name + "' was ended, because the cluster had another "
           + "object of that name when this node came back; ask for the name again to use that one"));
-      return Future.succeededFuture();
-    });
+    }));
     link.answer(leadership.partition(), AskAge.class, (from, said) -> local.moves().ageOf(said.name)
         .map(madeWallMs -> new ObjectAge(madeWallMs, local.moves().typeOf(said.name))));
     link.answer(leadership.partition(), GiveUp.class,

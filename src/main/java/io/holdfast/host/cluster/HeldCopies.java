@@ -63,14 +63,8 @@ final class HeldCopies {
     link.answer(Release.class, (from, said) -> find(said.backup, said.partition).release());
     link.answer(Read.class,
         (from, said) -> find(said.backup, said.partition).hold.copy().compose(copy -> copy.read(said.offset)));
-    link.answer(Keep.class, (from, said) -> {
-      find(said.backup, said.partition).keep();
-      return Future.succeededFuture();
-    });
-    link.answer(End.class, (from, said) -> {
-      end(new Key(said.backup, said.partition));
-      return Future.succeededFuture();
-    });
+    link.answer(Keep.class, Message.notice((from, said) -> find(said.backup, said.partition).keep()));
+    link.answer(End.class, Message.notice((from, said) -> end(new Key(said.backup, said.partition))));
   }
 
   private Future<List<JournalCopy.Part>> hold(Key key) {

@@ -44,18 +44,16 @@ final class MemoryPlaces implements MoveRoutes {
     this.core = core;
     this.node = node;
     peers = node.peers();
-    node.link().answer(HaveMoved.class, (from, said) -> {
+    node.link().answer(HaveMoved.class, Message.notice((from, said) -> {
       moved(said.names, said.from, from);
       settle(said.names, from);
-      return Future.succeededFuture();
-    });
-    node.link().answer(OwnNames.class, (from, said) -> {
+    }));
+    node.link().answer(OwnNames.class, Message.notice((from, said) -> {
       if (from.equals(core.leadership.leader())) {
         leader = from;
         ofLeader = new HashSet<>(said.names);
       }
-      return Future.succeededFuture();
-    });
+    }));
   }
 
   /** At the leader: tells the others when its names have changed. */

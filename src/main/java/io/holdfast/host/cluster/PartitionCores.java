@@ -160,8 +160,7 @@ final class PartitionCores implements Peers.Own {
         .toList();
     return node.clock().atMost(STAGES_MS, Future.join(leaders)).compose(heard -> node.clock().nowMs() < untilMs
         && leaders.stream().anyMatch(said -> said.succeeded() && said.result().stop() == StopStage.WINDING_DOWN)
-        ? Future.future(paused -> node.clock().after(STAGES_POLL_MS, paused::complete))
-            .compose(paused -> awaitStoppingLeaders(untilMs))
+        ? node.clock().pause(STAGES_POLL_MS).compose(paused -> awaitStoppingLeaders(untilMs))
         : Future.succeededFuture());
   }
 

@@ -137,14 +137,13 @@ final class Peers {
     this.log = log;
     this.clock = clock;
     nodeId = leadership.nodeId();
-    link.answer(Goodbye.class, (from, said) -> {
+    link.answer(Goodbye.class, Message.notice((from, said) -> {
       stopped.put(from, true);
       if (said.lastCall != null && said.lastCall > 0) {
         link.runsNoCallAfter(from, said.lastCall);
       }
       clock.run(() -> left(from)); // after this answer
-      return Future.succeededFuture();
-    });
+    }));
     link.answer(Hello.class, (from, said) -> {
       if (leadership.role() instanceof Role.Stopped) {
         return Future.failedFuture(new Unavailable("this node has left the cluster"));

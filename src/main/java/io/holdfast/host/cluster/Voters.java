@@ -64,10 +64,8 @@ final class Voters {
     });
     link.answer(leadership.partition(), Leave.class,
         (from, said) -> copy.leave(said.term).map(left -> peers.self().toValue()));
-    link.answer(leadership.partition(), Next.class, (from, said) -> {
-      Optional.ofNullable(copy.log()).ifPresent(log -> log.allow(said.voter, said.term));
-      return Future.succeededFuture();
-    });
+    link.answer(leadership.partition(), Next.class, Message.notice((from, said) ->
+        Optional.ofNullable(copy.log()).ifPresent(log -> log.allow(said.voter, said.term))));
   }
 
   // ---------------------------------------------------------------- what this node knows; on any thread

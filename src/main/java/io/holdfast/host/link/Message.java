@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -29,5 +30,13 @@ public interface Message<A> {
   interface Handler<M extends Message<A>, A> {
     /** @param from the node that asks */
     Future<A> answer(String from, M message);
+  }
+
+  /** A handler for messages whose answer only says that they have arrived. */
+  static <M extends Message<Void>> Handler<M, Void> notice(BiConsumer<String, M> taker) {
+    return (from, message) -> {
+      taker.accept(from, message);
+      return Future.succeededFuture();
+    };
   }
 }

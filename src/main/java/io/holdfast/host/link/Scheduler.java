@@ -62,6 +62,11 @@ public interface Scheduler extends Clock {
     return over.future();
   }
 
+  /** Completes on the thread, after that time. */
+  default Future<Void> pause(long ms) {
+    return Future.future(over -> after(ms, over::complete));
+  }
+
   /** Runs the task again and again, with this pause in between. */
   default Timer every(long pauseMs, Runnable task) {
     AtomicBoolean stopped = new AtomicBoolean();

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.Listed;
 import io.holdfast.host.HostOperations.Page;
 import io.holdfast.host.link.Message;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.OnDemandObjects;
@@ -13,7 +14,6 @@ import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
-import io.holdfast.object.Clock;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -50,14 +50,14 @@ final class Listing {
   private final LocalObjects objects;
   private final OnDemandObjects extension;
   private final Directory directory;
-  private final Clock clock;
+  private final Scheduler clock;
 
   /** Has a {@link Query}, and gives a {@link Part}. */
   @Message.Topic("objects.list")
   private record ListObjects(Value query) implements Message<Value> {
   }
 
-  Listing(LocalObjects objects, OnDemandObjects extension, Directory directory, Clock clock) {
+  Listing(LocalObjects objects, OnDemandObjects extension, Directory directory, Scheduler clock) {
     this.objects = objects;
     this.extension = extension;
     this.directory = directory;
@@ -101,8 +101,7 @@ final class Listing {
         throw new Unavailable("the objects cannot be listed: partition " + missing.getAsInt() + " has no leader; "
             + "'holdfast cluster status' says why");
       }
-      return Future.<Void>future(passed -> clock.after(RETRY_MS, passed::complete))
-          .compose(passed -> ofAllPartitions(query, untilMs));
+      return clock.pause(RETRY_MS).compose(passed -> ofAllPartitions(query, untilMs));
     });
   }
 

@@ -260,12 +260,8 @@ public final class ObjectService {
           + "' was not made: the leader has no class of the type '" + type + "'. Register the class on every voter, "
           + "or give the option durability=memory for an object that ends with this node")));
     }
-    return pause().compose(paused ->
+    return clock.pause(POLL_MS).compose(paused ->
         directory.inAnyTerm(name.orElseThrow(), () -> createNow(asked, type, name, options, null, endMs)));
-  }
-
-  private Future<Void> pause() {
-    return Future.future(paused -> clock.after(POLL_MS, paused::complete));
   }
 
   private Future<Created> createHere(String name, String type, DictValue options, ObjectType known, Throwable refusal) {
@@ -437,7 +433,7 @@ public final class ObjectService {
       NoSuchObject unknownType = extension.unknownType(name);
       Optional<String> at = directory.placeOf(name);
       if (led && at.isEmpty() && (recipeObjects.makeNow(name) || recipeObjects.isExpected(name))) {
-        return pause().compose(paused -> findNow(asked, name));
+        return clock.pause(POLL_MS).compose(paused -> findNow(asked, name));
       }
       return at.isPresent() ? askPlace(asked, at.get(), name, "find", name)
           .recover(e -> e instanceof ObjectGone && directory.forgetPlace(name, at.get()) ? findNow(asked, name)

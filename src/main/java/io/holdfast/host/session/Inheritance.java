@@ -1,5 +1,6 @@
 package io.holdfast.host.session;
 
+import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.SessionMessages.Described;
@@ -27,15 +28,14 @@ final class Inheritance {
   Inheritance(Messenger messenger, Scheduler clock) {
     this.messenger = messenger;
     this.clock = clock;
-    messenger.answer(Inherit.class, (from, said) -> {
+    messenger.answer(Inherit.class, Message.notice((from, said) -> {
       inherited = take().orElseGet(SessionRegistry::new);
       untilMs = clock.nowMs() + VALID_MS;
       said.sessions().stream().filter(each -> !inherited.hasEnded(each.id()))
           .forEach(each -> inherited.opened(each.opened()));
       said.floors().forEach(each -> inherited.advance(each.id(), each.floor()));
       said.ended().forEach(each -> inherited.ended(each.id(), each.floor()));
-      return Future.succeededFuture();
-    });
+    }));
   }
 
   /** Tells these hosts what the ledger of partition 0 knows now. */

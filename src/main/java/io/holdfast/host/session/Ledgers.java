@@ -9,6 +9,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.call.Sender;
+import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.session.SessionLedger.Client;
 import io.holdfast.system.LruMap;
 import io.vertx.core.Future;
@@ -54,7 +55,6 @@ public final class Ledgers {
 
   private final Messenger messenger;
   private final Scheduler clock;
-  private final Ledger.Node node = new OfNode();
   private final Ledger own;
   private final Inheritance inheritance;
   private final Future<?> listening;
@@ -105,18 +105,16 @@ public final class Ledgers {
 
     messenger.answer(SessionMessages.SettleHere.class,
         (from, said) -> own.settle(said.id(), said.operation(), said.calls()));
-    messenger.answer(SessionMessages.Ended.class, (from, said) -> {
+    messenger.answer(SessionMessages.Ended.class, Message.notice((from, said) -> {
       if (!messenger.isRival(from)) {
         endHere(said.id(), said.floor());
       }
-      return Future.succeededFuture();
-    });
-    messenger.answer(SessionMessages.Presence.class, (from, said) -> {
+    }));
+    messenger.answer(SessionMessages.Presence.class, Message.notice((from, said) -> {
       if (!messenger.isRival(from)) {
         own.presence(said.id(), said.isAway());
       }
-      return Future.succeededFuture();
-    });
+    }));
   }
 
   private <M extends Message<A>, A> void toLeases(Class<M> kind, LeasesHandler<M, A> handler) {
@@ -143,7 +141,7 @@ public final class Ledgers {
 
   /** For the objects that are being replayed, and may run in the next term. */
   public Ledger make(int partition) {
-    return new Ledger(partition, node, messenger, clock);
+    return new Ledger(partition, this, messenger, clock);
   }
 
   /** That term begins. Objects may use the ledger, but clients must wait for {@link #serve}. */
@@ -337,45 +335,39 @@ public final class Ledgers {
     });
   }
 
-  private final class OfNode implements Ledger.Node {
-    @Override
-    public List<Session> copies(String id) {
-      return Ledgers.this.copies(id);
-    }
+  /** Asks partition 0 about these sessions, and gives the ledger the answers. */
+  Future<?> ask(Ledger ledger, List<String> ids) {
+    return ledger == own ? enlist(ids) : check(ledger, ids);
+  }
 
-    @Override
-    public Future<?> ask(Ledger ledger, List<String> ids) {
-      return ledger == own ? enlist(ids) : check(ledger, ids);
-    }
+  /** See {@link SessionLedger#endEverywhere}. It fails only when this node stops, as do the objects that wait. */
+  Future<Long> endEverywhere(String id, long floor) {
+    return Future.future(known -> clock.run(() -> lastFloors.computeIfAbsent(id, first -> Future.all(
+        IntStream.range(0, messenger.partitions()).mapToObj(partition -> lastFloorAt(partition, id, floor)).toList())
+        .map(all -> Collections.max(all.<Long>list())).onComplete(done -> clock.run(() -> lastFloors.remove(id))))
+        .onSuccess(known::complete)));
+  }
 
-    /** It fails only when this node stops, and so do the objects that wait for it. */
-    @Override
-    public Future<Long> endEverywhere(String id, long floor) {
-      return Future.future(known -> clock.run(() -> lastFloors.computeIfAbsent(id, first -> Future.all(
-          IntStream.range(0, messenger.partitions()).mapToObj(partition -> lastFloorAt(partition, id, floor)).toList())
-          .map(all -> Collections.max(all.<Long>list())).onComplete(done -> clock.run(() -> lastFloors.remove(id))))
-          .onSuccess(known::complete)));
+  /**
+   * A node that only borrows the session does not hear of its calls elsewhere.
+   *
+   * @param inPartition null unless a partition asks that has the session
+   */
+  Client client(String id, Session inPartition) {
+    if (!(Sender.of(id) instanceof Sender.Client)) {
+      return id == null ? Client.UNKNOWN : new Client("a message of an actor", Optional.empty());
     }
+    List<Session> all = Stream.concat(copies(id).stream(), Stream.ofNullable(inPartition)).toList();
+    boolean hearsAll = inPartition != null
+        || all.stream().anyMatch(one -> !(one.state() instanceof Session.Borrowed));
+    return new Client(all.stream().map(one -> one.client().name()).filter(name -> !name.isEmpty()).findFirst()
+        .orElseGet(() -> endedNames.getOrDefault(id, "")),
+        all.stream().filter(any -> hearsAll).map(one -> clock.nowMs() - one.lastCallMs()).min(Long::compare));
+  }
 
-    /** A node that only borrows the session does not hear of its calls elsewhere. */
-    @Override
-    public Client client(String id, Session inPartition) {
-      if (!(Sender.of(id) instanceof Sender.Client)) {
-        return id == null ? Client.UNKNOWN : new Client("a message of an actor", Optional.empty());
-      }
-      List<Session> all = Stream.concat(copies(id).stream(), Stream.ofNullable(inPartition)).toList();
-      boolean hearsAll = inPartition != null
-          || all.stream().anyMatch(one -> !(one.state() instanceof Session.Borrowed));
-      return new Client(all.stream().map(one -> one.client().name()).filter(name -> !name.isEmpty()).findFirst()
-          .orElseGet(() -> endedNames.getOrDefault(id, "")),
-          all.stream().filter(any -> hearsAll).map(one -> clock.nowMs() - one.lastCallMs()).min(Long::compare));
-    }
-
-    @Override
-    public void ended(Session session) {
-      if (!session.client().name().isEmpty()) {
-        endedNames.put(session.id(), session.client().name());
-      }
+  void ended(Session session) {
+    if (!session.client().name().isEmpty()) {
+      endedNames.put(session.id(), session.client().name());
     }
   }
 }
