@@ -1,6 +1,7 @@
 package io.holdfast.undo;
 
 import io.holdfast.actor.history.Differences;
+import io.holdfast.actor.state.StateEdit;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.PastValue;
 import java.util.List;
@@ -21,7 +22,7 @@ final class StateUndo implements PartUndo {
 
   static boolean isSame(Optional<PastValue> one, Optional<PastValue> other) {
     return one.isEmpty() || other.isEmpty() ? one.isEmpty() == other.isEmpty()
-        : one.get().version() == other.get().version() && Differences.isSame(one.get().value(), other.get().value());
+        : one.get().version() == other.get().version() && StateEdit.isSame(one.get().value(), other.get().value());
   }
 
   @Override

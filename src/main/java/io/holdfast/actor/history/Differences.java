@@ -1,5 +1,6 @@
 package io.holdfast.actor.history;
 
+import io.holdfast.actor.state.StateEdit;
 import io.holdfast.overview.EntryChange;
 import io.holdfast.overview.PastValue;
 import io.holdfast.value.DictValue;
@@ -9,7 +10,6 @@ import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class Differences {
       String path = change.name() + "[" + text(change.key()) + "]";
       Value before = change.before().map(PastValue::value).orElse(null);
       Value after = change.after().map(PastValue::value).orElse(null);
-      if (before != null && after != null && isSame(before, after)) {
+      if (before != null && after != null && StateEdit.isSame(before, after)) {
         add(path + " version " + change.before().get().version() + " -> " + change.after().get().version());
       } else {
         compare(path, before, after, 1);
@@ -88,7 +88,7 @@ public final class Differences {
       keys.forEach(key -> compare(step(path, key), one.entries().get(key), other.entries().get(key), depth + 1));
     } else if (before == null || after == null) {
       add(path + (before == null ? " added " + text(after) : " removed " + text(before)));
-    } else if (isSame(before, after)) {
+    } else if (StateEdit.isSame(before, after)) {
       return;
     } else if (before instanceof ListValue one && after instanceof ListValue other && depth < DEEPEST
         && ValueJson.toBytes(one).length + ValueJson.toBytes(other).length > LONGEST_VALUE) {
@@ -112,11 +112,6 @@ public final class Differences {
     } else {
       moreParts++;
     }
-  }
-
-  /** Compares the JSON, because 1 and 1.0 are equal values. */
-  public static boolean isSame(Value one, Value other) {
-    return Arrays.equals(ValueJson.toBytes(one), ValueJson.toBytes(other));
   }
 
   private static String text(Value value) {

@@ -25,8 +25,8 @@ public final class ActorDeployment {
   /** Each holds a page of values, and an upgrade that hangs would let them pile up. */
   static final int MOST_CONVERSIONS = 128;
 
+  final Vertx vertx;
   private final Semaphore conversions = new Semaphore(MOST_CONVERSIONS);
-  private final Vertx vertx;
   private final ContextInternal deployment; // null in a test kit
   private final Map<EventLoop, OnLoop> loops = new HashMap<>(); // guarded by this
   private volatile boolean isUndeployed;
@@ -72,10 +72,6 @@ public final class ActorDeployment {
 
   boolean isOnHost() {
     return deployment != null;
-  }
-
-  Vertx vertx() {
-    return vertx;
   }
 
   /** Runs a conversion for a reader, with the config and the class loader of the deployment. */

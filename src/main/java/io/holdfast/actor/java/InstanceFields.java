@@ -2,6 +2,7 @@ package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.object.Failures;
 import io.holdfast.schema.Strictness;
@@ -56,14 +57,6 @@ final class InstanceFields {
         .filter(field -> !Modifier.isStatic(field.getModifiers()));
   }
 
-  static Object get(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the field was made accessible", e);
-    }
-  }
-
   private static boolean isWatched(Field field) {
     Class<?> type = field.getType();
     int modifiers = field.getModifiers();
@@ -84,7 +77,7 @@ final class InstanceFields {
   private int countUnset() {
     int unset = 0;
     for (Field field : OF_CLASS.get(actor.getClass()).lazy()) {
-      unset += get(field, actor) == null ? 1 : 0;
+      unset += ClassFields.read(field, actor) == null ? 1 : 0;
     }
     return unset;
   }

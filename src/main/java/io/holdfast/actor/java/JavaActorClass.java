@@ -42,6 +42,7 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.schema.UnchangedPaths;
 import io.holdfast.schema.Warnings;
+import io.holdfast.system.PerClass;
 import io.holdfast.types.pool.ActorRules;
 import io.vertx.core.Future;
 import java.lang.reflect.Constructor;
@@ -62,14 +63,10 @@ import org.jetbrains.annotations.ApiStatus;
 /** A class of actors in this JVM: its operations, the form of its state, and how to make an instance. Thread-safe. */
 @ApiStatus.Internal
 public final class JavaActorClass implements ActorClass {
-  private static final ClassValue<Boolean> OVERRIDES_REFUSED = new ClassValue<>() {
-    @Override
-    protected Boolean computeValue(Class<?> type) {
-      return type != Actor.class && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
+  private static final ClassValue<Boolean> OVERRIDES_REFUSED = new PerClass<>(type -> type != Actor.class
+      && (JavaActorClass.OVERRIDES_REFUSED.get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
           .anyMatch(method -> method.getName().equals("refused")
-              && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class))));
-    }
-  };
+              && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class)))));
 
   public final StateModel state;
   final HiddenMembers hidden;
@@ -287,7 +284,7 @@ public final class JavaActorClass implements ActorClass {
   Actor<?> newInstance() {
     hidden.warnings().forEach(warnings::add); // not earlier, because a class is also read only to be checked
     Actor<?> made = ActorAccess.make(() -> Objects.requireNonNull(factory.get(),
-        () -> "the factory of " + this + " has returned null"), deployment.vertx());
+        () -> "the factory of " + this + " has returned null"), deployment.vertx);
     if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
       madeHandler = true;
     }

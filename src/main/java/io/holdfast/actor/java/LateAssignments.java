@@ -1,6 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.model.binding.ClassFields;
 import io.holdfast.system.PerClass;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -94,7 +95,7 @@ final class LateAssignments {
   /** An operation may wait for such a Future, and then read what an earlier callback of it has assigned. */
   private void listenToFutures(Actor<?> copy) {
     for (int i = 0; i < futures.length; i++) {
-      Object held = InstanceFields.get(futures[i], copy);
+      Object held = ClassFields.read(futures[i], copy);
       Future<?> future = held instanceof Promise<?> promise ? promise.future() : (Future<?>) held;
       if (future != null && future != heard[i] && !future.isComplete()) {
         heard[i] = future;
@@ -113,7 +114,7 @@ final class LateAssignments {
   private void passOnTo(Actor<?> target) {
     for (EarlierCopy earlier : watched.values()) {
       for (int i = 0; i < assignable.length; i++) {
-        Object now = InstanceFields.get(assignable[i], earlier.instance);
+        Object now = ClassFields.read(assignable[i], earlier.instance);
         if (!isSame(i, earlier.values[i], now) && !isBoundToInstance.test(now)) {
           earlier.values[i] = now;
           set(assignable[i], target, now);
@@ -128,7 +129,7 @@ final class LateAssignments {
 
   private Object[] valuesOf(Actor<?> instance) {
     Object[] values = new Object[assignable.length];
-    Arrays.setAll(values, i -> InstanceFields.get(assignable[i], instance));
+    Arrays.setAll(values, i -> ClassFields.read(assignable[i], instance));
     return values;
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
+import io.holdfast.system.PerClass;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -16,15 +17,11 @@ record NamedRefusals(List<Refusals> marks) {
   /** Asks Vert.x, because it does not promise which class it uses. */
   private static final String ONLY_A_MESSAGE = Future.failedFuture("refused").cause().getClass().getName();
   private static final Set<Class<?>> STORABLE = Set.of(Failed.class, Empty.class, Full.class);
-  private static final ClassValue<NamedRefusals> OF_CLASS = new ClassValue<>() {
-    @Override
-    protected NamedRefusals computeValue(Class<?> type) {
-      Stream<Refusals> inherited = Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
-          .filter(Objects::nonNull).flatMap(parent -> get(parent).marks.stream());
-      return new NamedRefusals(Stream.concat(Stream.ofNullable(type.getAnnotation(Refusals.class)), inherited)
-          .toList());
-    }
-  };
+  private static final ClassValue<NamedRefusals> OF_CLASS = new PerClass<>(type -> {
+    Stream<Refusals> inherited = Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
+        .filter(Objects::nonNull).flatMap(parent -> NamedRefusals.OF_CLASS.get(parent).marks.stream());
+    return new NamedRefusals(Stream.concat(Stream.ofNullable(type.getAnnotation(Refusals.class)), inherited).toList());
+  });
 
   static NamedRefusals of(Class<?> actor) {
     return OF_CLASS.get(actor);

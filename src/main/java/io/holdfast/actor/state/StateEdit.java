@@ -58,7 +58,7 @@ public record StateEdit(List<ActorFact> facts, Value result) {
   }
 
   /** Compares the JSON, because 1 and 1.0 are equal values. */
-  static boolean isSame(Value one, Value other) {
+  public static boolean isSame(Value one, Value other) {
     return Arrays.equals(ValueJson.toBytes(one), ValueJson.toBytes(other));
   }
 

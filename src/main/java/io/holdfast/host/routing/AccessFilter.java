@@ -68,7 +68,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
         batch(call, user, session);
         return;
       }
-      later = host.knownTypes().callsIn(call);
+      later = host.types.callsIn(call);
     } catch (HoldfastException malformed) {
       call.fail(malformed);
       return;
@@ -117,7 +117,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     if (OwnOperations.hideStack(user, one.object(), one.op())) {
       batch.hideStack();
     }
-    if (host.knownTypes().planCalls(one.op())) {
+    if (host.types.planCalls(one.op())) {
       call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
           + "because it plans calls; make it alone"));
     } else {
@@ -131,7 +131,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
         asked.caller());
     if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION)
-        || !host.knownTypes().callsIn(call).isEmpty()) {
+        || !host.types.callsIn(call).isEmpty()) {
       call.fail(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only calls of "
           + "objects, and none that plan others"));
     } else {
@@ -185,7 +185,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     if (local != null) {
       local.runtime().type().model().operations().forEach(each -> consider.accept(each.name(), each.formerly()));
     } else if (type != null) {
-      router.extension().classes().schemasOf(type).forEach(schema -> schema.operations()
+      router.extension.classes().schemasOf(type).forEach(schema -> schema.operations()
           .forEach((present, each) -> consider.accept(present, each.formerly())));
     }
     return user.denied(name, type, operation, names);

@@ -101,7 +101,7 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
 
   @Override
   public PoolHost poolHost() {
-    return router.extension().poolHost().orElseGet(ObjectClient.super::poolHost);
+    return router.extension.poolHost().orElseGet(ObjectClient.super::poolHost);
   }
 
   @Override

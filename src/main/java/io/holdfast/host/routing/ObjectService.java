@@ -73,8 +73,9 @@ public final class ObjectService {
   private static final long LEADERS_CLASS_WAIT_MS = 30_000;
   private static final long POLL_MS = 100;
 
+  final RecipeObjects recipeObjects;
+  final KnownTypes types;
   private final HostOptions settings;
-  private final KnownTypes types;
   private final LocalObjects objects;
   private final OnDemandObjects extension;
   private final Directory directory;
@@ -84,7 +85,6 @@ public final class ObjectService {
   private final Listing listing;
   private final HostCall ofHost;
   private final Scheduler clock;
-  private final RecipeObjects recipeObjects;
 
   /** @param ids makes unguessable ids */
   public ObjectService(HostOptions settings, KnownTypes types, LocalObjects objects, OnDemandObjects extension,
@@ -121,14 +121,6 @@ public final class ObjectService {
     TypeModel ofRecipe = modelOfRecipe(found.name());
     return found.incarnation() == CallTarget.ANY ? extension.classes().model(found.type())
         : ofRecipe != null && ofRecipe.name().equals(found.type()) ? ofRecipe : model(found.type());
-  }
-
-  RecipeObjects recipeObjects() {
-    return recipeObjects;
-  }
-
-  KnownTypes knownTypes() {
-    return types;
   }
 
   // ---------------------------------------------------------------- create

@@ -50,8 +50,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Router implements Routes {
   private static final long ARRIVAL_POLL_MS = 10;
 
+  final OnDemandObjects extension;
   private final LocalObjects objects;
-  private final OnDemandObjects extension;
   private final Directory directory;
   private final ObjectService host;
   private final HostService operations;
@@ -267,7 +267,7 @@ public final class Router implements Routes {
     }
     LocalObject beingMade = objects.entry(name);
     if (beingMade == null) {
-      return host.recipeObjects().makeNow(name) ? callHere(call, asked) : extension.call(call);
+      return host.recipeObjects.makeNow(name) ? callHere(call, asked) : extension.call(call);
     } else if (beingMade.lasts && !directory.tryTake(call)) {
       return false;
     }
@@ -353,10 +353,6 @@ public final class Router implements Routes {
     ObjectVerticle object = entry == null ? null : entry.verticle;
     String actor = entry == null ? ActorNames.type(name) : null;
     return object != null ? object.runtime().type().model() : actor == null ? null : extension.classes().model(actor);
-  }
-
-  OnDemandObjects extension() {
-    return extension;
   }
 
   /** Starts to accept calls, after the journal was read. */
