@@ -5,6 +5,7 @@ import io.holdfast.archive.Archive;
 import io.holdfast.archive.ClusterClock;
 import io.holdfast.archive.DamagedFile;
 import io.holdfast.archive.RoundName;
+import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
@@ -18,14 +19,11 @@ import io.holdfast.undo.TurnText;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What {@code history} and {@code revert} share: their names, times and archives, and the lines of changes. */
@@ -120,10 +118,6 @@ final class HistoryPages {
         "by " + change.by().text(),
         change.difference().isEmpty() ? "no difference" : String.join("; ", change.difference()))
         .filter(Objects::nonNull).map(Terminal::oneLine).toList()).toList();
-    int[] widths = new int[rows.isEmpty() ? 0 : rows.get(0).size() - 1];
-    rows.forEach(row -> Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length())));
-    return rows.stream().map(row -> IntStream.range(0, widths.length)
-        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length() + 2))
-        .collect(Collectors.joining()) + row.get(widths.length)).toList();
+    return TextTable.aligned(rows);
   }
 }

@@ -5,6 +5,7 @@ import io.holdfast.access.UserToken;
 import io.holdfast.access.UsersFile;
 import io.holdfast.cli.commands.UsersCommand.OfFile;
 import io.holdfast.cli.commands.UsersCommand.OfUser;
+import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
@@ -100,12 +101,7 @@ final class TokenCommands {
       users.forEach(user -> user.tokens().forEach(token -> rows.add(List.of(user.name(), token.name(),
           token.created().map(Instant::toString).orElse("-"),
           token.expires().map(Instant::toString).orElse("never") + (token.hasExpired(nowMs) ? " (expired)" : "")))));
-      String format = padded(rows, 0) + padded(rows, 1) + padded(rows, 2) + "%s%n";
-      rows.forEach(row -> terminal.out().printf(format, row.toArray()));
-    }
-
-    private static String padded(List<List<String>> rows, int column) {
-      return "%-" + rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow() + "s  ";
+      TextTable.aligned(rows).forEach(terminal.out()::println);
     }
   }
 

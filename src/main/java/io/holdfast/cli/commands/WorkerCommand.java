@@ -192,30 +192,26 @@ public final class WorkerCommand implements CliCommand {
     List<String> command = new ArrayList<>(List.of(python, program.toString(), code, "--grace=" + grace,
         "--end-with-input"));
     command.addAll(tls.arguments());
-    if (at != null) {
-      command.add("--at=" + at);
-    }
+    addIfGiven(command, "--at", at);
     if (bridge) {
       command.add("--bridge");
     }
-    if (idle != null) {
-      command.add("--idle=" + idle);
-    }
+    addIfGiven(command, "--idle", idle);
     if (!key.origin().equals(AuthKey.VARIABLE)) {
       command.add("--authkey-file=" + key.origin());
     }
-    if (user != null) {
-      command.add("--user=" + user);
-    }
-    if (name != null) {
-      command.add("--name=" + name);
-    }
-    if (processes != null) {
-      command.add("--processes=" + processes);
-    }
+    addIfGiven(command, "--user", user);
+    addIfGiven(command, "--name", name);
+    addIfGiven(command, "--processes", processes);
     if (dev) {
       command.add("--dev");
     }
     return command;
+  }
+
+  private static void addIfGiven(List<String> command, String option, Object value) {
+    if (value != null) {
+      command.add(option + "=" + value);
+    }
   }
 }

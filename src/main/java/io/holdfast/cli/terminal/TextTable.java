@@ -2,7 +2,9 @@ package io.holdfast.cli.terminal;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,15 +32,16 @@ public final class TextTable {
   }
 
   public void print(PrintStream out) {
-    int[] widths = IntStream.range(0, rows.get(0).size())
-        .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0)).toArray();
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int i = 0; i < row.size(); i++) {
-        line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
-      }
-      out.println(line.toString().stripTrailing());
-    }
+    aligned(rows).forEach(line -> out.println(line.stripTrailing()));
+  }
+
+  /** One line for each row, in columns. Unlike {@link #add}, it leaves the cells as they are. */
+  public static List<String> aligned(List<List<String>> rows) {
+    int[] widths = new int[rows.isEmpty() ? 0 : rows.get(0).size() - 1];
+    rows.forEach(row -> Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length())));
+    return rows.stream().map(row -> IntStream.range(0, widths.length)
+        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length() + 2))
+        .collect(Collectors.joining()) + row.get(widths.length)).toList();
   }
 
   /** The text without characters that move the cursor, change colours or turn the direction of writing. */
