@@ -51,11 +51,6 @@ public record CallData(CallTarget target, String operation, Arguments arguments,
     return asking(new CallTarget(target.name(), incarnation), operation, arguments);
   }
 
-  /** The same call with this deadline. */
-  public CallData withDeadline(long newDeadlineMs) {
-    return new CallData(target, operation, arguments, caller, newDeadlineMs, guard, origin, trace, idempotencyKey);
-  }
-
   /** The same call by this caller. */
   public CallData withCaller(Caller other) {
     return new CallData(target, operation, arguments, other, deadlineMs, guard, origin, trace, idempotencyKey);

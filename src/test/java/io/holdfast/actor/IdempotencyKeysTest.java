@@ -133,6 +133,11 @@ class IdempotencyKeysTest {
         Call.NO_DEADLINE, null, null).withIdempotencyKey(key == null ? null : new IdempotencyKey(key));
   }
 
+  private static CallData withDeadline(CallData call, long deadlineMs) {
+    return new CallData(call.target(), call.operation(), call.arguments(), call.caller(), deadlineMs, call.guard(),
+        call.origin(), call.trace(), call.idempotencyKey());
+  }
+
   private PromisedCall start(CallData data, String user) {
     PromisedCall call = new PromisedCall(data);
     call.madeBy(new Author(Author.AuthorKind.CLIENT, user, ""));
@@ -268,7 +273,7 @@ class IdempotencyKeysTest {
         (type, why) -> fail(why));
     kit.stub(SharedPool.WORKERS, whoRunsIt -> "a worker");
     CallData pay = data("purse/1", "a", "pay");
-    Future<Value> first = settled(start(pay.withDeadline(loop.nowMs() + 1_000), "").answer());
+    Future<Value> first = settled(start(withDeadline(pay, loop.nowMs() + 1_000), "").answer());
     pass(2);
     assertThat(first.cause()).isInstanceOf(Unknown.class);
 
@@ -303,7 +308,7 @@ class IdempotencyKeysTest {
 
   @Test
   void aRepeatWaitsForTheFirstCallAlsoIfNobodyElseDoes() {
-    PromisedCall first = start(data("till/1", "a", "pay_later", 5).withDeadline(loop.nowMs() + 500), "");
+    PromisedCall first = start(withDeadline(data("till/1", "a", "pay_later", 5), loop.nowMs() + 500), "");
     Future<Value> repeat = call("a", "pay_later", 5);
     first.cancel();
     pass(1);
