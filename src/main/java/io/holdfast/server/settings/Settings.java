@@ -165,13 +165,13 @@ public final class Settings {
     return (String) values.get(setting);
   }
 
-  @SuppressWarnings("unchecked") public // the kind of the setting admits lists of texts only
-  List<String> texts(Setting setting) {
+  @SuppressWarnings("unchecked") // the kind of the setting admits lists of texts only
+  public List<String> texts(Setting setting) {
     return (List<String>) values.get(setting);
   }
 
-  @SuppressWarnings("unchecked") public // as above
-  List<Quota> quotas() {
+  @SuppressWarnings("unchecked") // as above
+  public List<Quota> quotas() {
     return (List<Quota>) values.get(Setting.QUOTAS);
   }
 
