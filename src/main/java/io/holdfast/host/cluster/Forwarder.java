@@ -68,9 +68,10 @@ final class Forwarder {
     MOVE // the object has moved, and the calls that were sent to its old node come back one by one
   }
 
-  /** Exists while calls of an object wait, or would have to. Guarded by the forwarder, like {@link #waiting}. */
+  /** Exists while calls of an object wait, or would have to. Changed under the forwarder's lock. */
   private static final class ObjectQueue {
     final Set<Trip> calls = new HashSet<>();
+    volatile int stalled; // how many wait for a leader or a place; each counts until it has taken its next step
     volatile Future<?> move; // null unless the object moves, which takes at least until this is complete
   }
 
@@ -85,9 +86,9 @@ final class Forwarder {
   private final LocalParts local;
   private final AtomicLong trips = new AtomicLong();
   private final Map<String, ObjectQueue> queues = new ConcurrentHashMap<>();
-  private volatile int waiting; // how many calls wait for a leader or a place
   /** While it is not 0, new calls for the leader queue up, so that they do not overtake those that wait. */
   private final AtomicInteger ahead = new AtomicInteger();
+  private int waiting; // for a leader or a place, of the calls that the core's thread has seen
   private boolean isSendingOn; // the calls that have waited for a leader or a place
   private ObjectQueue following; // whose calls are being sent after their object
   private Trip rerouted; // whose call this node is routing anew
@@ -117,7 +118,7 @@ final class Forwarder {
   /** Sends the call to the node that has its object in memory. */
   void toNode(String node, Call call) {
     String name = call.target().name();
-    if (queueAhead(name) != null && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
+    if (isStalled(name) && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
       new Trip(call).await(Reason.LEADER); // behind those that were made while its place was unknown
       return;
     }
@@ -134,7 +135,7 @@ final class Forwarder {
 
   /** The object has come to the node that {@link ObjectPlaces} names. New calls must not overtake earlier ones. */
   void moved(String name) {
-    if (!name.isEmpty() && (queues.containsKey(name) || hasCallsElsewhere(name))) {
+    if (!name.isEmpty() && hasEarlierCalls(name)) {
       moves(name, Future.succeededFuture());
     }
   }
@@ -266,27 +267,31 @@ final class Forwarder {
 
   // ---------------------------------------------------------------- the queues
 
-  /** Returns how many calls wait for a leader or a place. */
-  private synchronized int add(Trip trip, Reason why) {
+  private synchronized void add(Trip trip, Reason why) {
     String name = trip.call.target().name();
     queues.computeIfAbsent(name, first -> new ObjectQueue()).calls.add(trip);
+    count(name, why, 1);
     trip.reason = why;
     if (why == Reason.MOVE) {
       moves(name, Future.succeededFuture()); // the move may have ended in this instant
-      return waiting;
     }
-    ahead.addAndGet(why == Reason.LEADER ? 1 : 0);
-    return ++waiting;
   }
 
   private synchronized void remove(Trip trip) {
     queues.get(trip.call.target().name()).calls.remove(trip);
-    waiting -= trip.reason == Reason.MOVE ? 0 : 1;
     trip.reason = null;
   }
 
+  private synchronized void count(String name, Reason why, int change) {
+    if (why != Reason.MOVE) {
+      ahead.addAndGet(why == Reason.LEADER ? change : 0);
+      queues.get(name).stalled += change;
+      endIfUnused(name);
+    }
+  }
+
   private synchronized void endIfUnused(String name) {
-    queues.computeIfPresent(name, (same, queue) -> queue.calls.isEmpty() && queue.move == null ? null : queue);
+    queues.computeIfPresent(name, (same, queue) -> queue.stalled == 0 && queue.move == null ? null : queue);
   }
 
   private synchronized List<Trip> inOrderOfEntry(Collection<ObjectQueue> from, Predicate<Trip> which) {
@@ -294,20 +299,21 @@ final class Forwarder {
         .sorted(Comparator.comparingLong(trip -> trip.number)).toList();
   }
 
-  /** Null if the object has no queue, or if this thread is sending its calls after it. */
-  private ObjectQueue queueAhead(String name) {
-    ObjectQueue queue = queues.isEmpty() ? null : queues.get(name);
-    return queue != null && queue == following && clock.isCurrent() ? null : queue;
+  private boolean isStalled(String name) {
+    ObjectQueue queue = queues.get(name);
+    return queue != null && queue.stalled > 0;
   }
 
+  /** False for the thread that is sending the object's calls after it. */
   private boolean isMoving(String name) {
-    ObjectQueue queue = queueAhead(name);
-    return queue != null && queue.move != null;
+    ObjectQueue queue = queues.isEmpty() ? null : queues.get(name);
+    return queue != null && queue.move != null && !(queue == following && clock.isCurrent());
   }
 
-  private boolean hasCallsElsewhere(String name) {
+  /** Whether calls of the object wait for a leader or a place, or are at a node that no longer has it. */
+  private boolean hasEarlierCalls(String name) {
     String place = local.objects().has(name) ? null : places.find(name).orElseGet(leadership::leader);
-    return link.hasCallsElsewhere(name, place);
+    return isStalled(name) || link.hasCallsElsewhere(name, place);
   }
 
   // ---------------------------------------------------------------- waiting; on the core's thread
@@ -377,8 +383,7 @@ final class Forwarder {
   private void followMove(String name, ObjectQueue queue, long untilMs) {
     List<Trip> due;
     synchronized (this) {
-      if (clock.nowMs() < untilMs && (!queue.move.isComplete() || hasCallsElsewhere(name)
-          || queue.calls.stream().anyMatch(trip -> trip.reason != Reason.MOVE))) {
+      if (clock.nowMs() < untilMs && (!queue.move.isComplete() || hasEarlierCalls(name))) {
         clock.after(MOVE_POLL_MS, () -> followMove(name, queue, untilMs));
         return;
       }
@@ -444,6 +449,7 @@ final class Forwarder {
     private String node; // this and the rest: of the latest attempt
     private boolean isForLeader = true;
     private volatile Reason reason; // null unless it is in a queue
+    private boolean isCounted; // among those that are waiting; on the core's thread
     private long sentMs = clock.nowMs();
 
     Trip(Call call) {
@@ -569,28 +575,37 @@ final class Forwarder {
 
     /** Returns true, for a {@link Call.Rescue}. */
     boolean await(Reason why) {
-      int position = add(this, why);
+      add(this, why);
       if (clock.isCurrent()) {
-        limitWait(why, position);
+        limitWait();
       } else {
-        clock.run(() -> limitWait(why, position));
+        clock.run(this::limitWait);
       }
       return true;
     }
 
     /** A move has its own limit, and leaves the deadline and a cancellation to the object's new node. */
-    private void limitWait(Reason why, int position) {
-      if (why == Reason.MOVE || why != reason) { // or it has gone on already
+    private void limitWait() {
+      Reason why = reason;
+      if (why == null || why == Reason.MOVE || isCounted) { // a retry may have taken it before this task
         return;
-      } else if (isOver()) {
+      }
+      isCounted = true;
+      waiting++;
+      if (isOver()) {
         leave(this::giveUp);
-      } else if (position > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
+      } else if (waiting > MOST_WAITING && !mayHaveRun && !(call instanceof Question)) {
         leave(() -> call.fail(new Unavailable(call + " did not run: " + MOST_WAITING + " calls of this node wait for "
             + "a leader, the limit; try again later")));
       } else {
         planRetry(why == Reason.LEADER && !hasFailed && leadership.leader() != null && holds == 0);
-        call.onCancel(() -> clock.run(() -> leave(() ->
-            fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"))));
+        call.onCancel(() -> clock.run(this::cancel));
+      }
+    }
+
+    private void cancel() {
+      if (isCounted) {
+        leave(() -> fail(new Cancelled(call + " was cancelled while it waited for a host"), "it was cancelled"));
       }
     }
 
@@ -599,11 +614,12 @@ final class Forwarder {
       Reason before = reason;
       if (before != null) {
         remove(this);
+        waiting -= isCounted ? 1 : 0;
+        isCounted = false;
         try {
           next.run();
         } finally { // else one defect would have all later calls queue up
-          ahead.addAndGet(before == Reason.LEADER ? -1 : 0);
-          endIfUnused(call.target().name());
+          count(call.target().name(), before, -1);
         }
       }
     }
