@@ -131,6 +131,7 @@ public final class OperationModel {
             plain != null && plain.isBehindProxy() ? "arg" + i : null)).toList(),
         plain != null && method.isVarArgs());
     result = form.result();
+    // The results of Holdfast's own operations are parts of what the host holds anyway.
     limitsResult = plain != null || !isOfHoldfast(method.getDeclaringClass());
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
     triesArguments = isTried && !Arrays.stream(method.getGenericParameterTypes()).allMatch(t -> isPlain(t, variables));
@@ -139,8 +140,7 @@ public final class OperationModel {
     handle = direct == null ? null : new LazyHandle(direct, count, SPREAD);
   }
 
-  /** Its results are parts of what the host holds anyway. */
-  private static boolean isOfHoldfast(Class<?> declaration) {
+  public static boolean isOfHoldfast(Class<?> declaration) {
     return declaration.getName().startsWith("io.holdfast.")
         && declaration.getProtectionDomain() == OperationModel.class.getProtectionDomain();
   }

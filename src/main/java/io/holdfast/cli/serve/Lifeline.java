@@ -11,14 +11,8 @@ import java.nio.file.StandardOpenOption;
  * A named pipe in the directory of a {@link PrivateHost}. The program has it open for writing while the host runs, so
  * exactly the children that it forks in that time inherit it. The pipe ends when all of them have.
  */
-final class Lifeline {
+record Lifeline(InputStream pipe) {
   static final String FILE = "lifeline";
-
-  private final InputStream pipe;
-
-  private Lifeline(InputStream pipe) {
-    this.pipe = pipe;
-  }
 
   /** Without a pipe, as on Windows, it has ended already. */
   static Lifeline in(Path directory) {

@@ -32,17 +32,13 @@ public final class WaitingBytes {
   private record Part(Object identity, long bytes) {
   }
 
-  /** The heap that one call takes. Its long strings and bytes may be the same instances as those of other calls. */
-  public static final class Load {
+  /**
+   * The heap that one call takes. Its long strings and bytes may be the same instances as those of other calls.
+   *
+   * @param bytes as if it shared nothing
+   */
+  public record Load(long bytes, List<Part> shareable) {
     public static final Load NONE = new Load(0, List.of());
-
-    private final long bytes;
-    private final List<Part> shareable;
-
-    private Load(long bytes, List<Part> shareable) {
-      this.bytes = bytes;
-      this.shareable = shareable;
-    }
 
     public static Load of(Arguments arguments) {
       return of(arguments, WaitingBytes.of(arguments));
@@ -64,11 +60,6 @@ public final class WaitingBytes {
         });
       }
       return new Load(bytes, parts);
-    }
-
-    /** As if it shared nothing. */
-    public long bytes() {
-      return bytes;
     }
   }
 

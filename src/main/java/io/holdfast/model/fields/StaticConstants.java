@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
@@ -131,7 +132,7 @@ final class StaticConstants {
       if ((use.isField() || classes.isOfApplication(use.owner())) && reached.size() < MOST_CLASSES
           && reached.add(use.owner())) {
         Class<?> type = StoredClasses.load(use.owner(), user.getClassLoader());
-        for (; type != null && !RemoteTypes.isOfJdk(type) && !StoredClasses.isOfHoldfast(type)
+        for (; type != null && !RemoteTypes.isOfJdk(type) && !OperationModel.isOfHoldfast(type)
             && !searched.contains(type); type = type.getSuperclass()) {
           uninitialized.add(new Used(type, steps));
         }

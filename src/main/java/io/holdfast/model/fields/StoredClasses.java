@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import static io.holdfast.model.reference.RemoteTypes.vendorOf;
 
 import io.holdfast.model.Formerly;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class StoredClasses {
   }
 
   boolean isOfApplication(Class<?> type) {
-    return isOfApplication(type.getName()) && !isOfHoldfast(type);
+    return isOfApplication(type.getName()) && !OperationModel.isOfHoldfast(type);
   }
 
   /** Whether a class has neither the package nor the jar of the application. */
@@ -77,11 +78,6 @@ final class StoredClasses {
 
   boolean isOfApplication(String name) {
     return vendorOf(name).equals(vendor);
-  }
-
-  static boolean isOfHoldfast(Class<?> type) {
-    return type.getName().startsWith("io.holdfast.")
-        && type.getProtectionDomain() == StoredClasses.class.getProtectionDomain();
   }
 
   // ---------------------------------------------------------------- by its stored name
