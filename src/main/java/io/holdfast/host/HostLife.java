@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Starts the {@link HostParts} in order, runs their chores, and stops them. Thread-safe. */
 final class HostLife {
   private static final Logger log = LoggerFactory.getLogger(Host.class);
-  /** Of the most objects: with more than that it is time to drop what can be spared. */
+  /** Above this share of the limit of objects, the host drops what can be spared. */
   private static final int FULL_PERCENT = 90;
   /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
   private static final long LONGEST_HAND_OVER_MS = 10_000;

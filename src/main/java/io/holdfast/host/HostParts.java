@@ -116,13 +116,13 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
     metrics = new Metrics(clock);
     makeDirectory();
     guardHeap();
-    keepSessions();
-    keepObjects(new HostReferences(host, platform::newId));
+    makeSessions();
+    makeObjects(new HostReferences(host, platform::newId));
     joinExtension();
-    keepLogs();
+    makePartitions();
     makeOverview(host);
     routeCalls();
-    moveObjects();
+    prepareMoves();
   }
 
   /** Who leads, and where objects live. */
@@ -141,7 +141,7 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
     metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
   }
 
-  private void keepSessions() {
+  private void makeSessions() {
     ledgers = new Ledgers(directory, clock, options.getMaxSessions(), options.getListening());
     sessions = new Connections(ledgers, directory, clock, platform::newId, platform::newSecret,
         options.getLongestLeaseMs());
@@ -150,7 +150,7 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
   }
 
   /** The verticles of this host by name, and what each of them may use. */
-  private void keepObjects(HostReferences references) {
+  private void makeObjects(HostReferences references) {
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
         new Time(clock::nowMs, clock::wallMs), ledgers.own(), options.getLimits(), heap::isFull, metrics::meter,
         new ObjectsInUse(clock::nowMs), new UnfitStates(), this::dropped,
@@ -174,7 +174,7 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
   }
 
   /** What turns a log into objects and sessions, and back into a snapshot. */
-  private void keepLogs() {
+  private void makePartitions() {
     partitions = new Partitions(new Partitions.Shared(types, objects, standIns, extension, pauses, ledgers),
         objects.services(), directory);
     archives = new BackupReports(directory, partitions, clock);
@@ -216,7 +216,7 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
   }
 
   /** What becomes of the objects in memory when their node leaves. */
-  private void moveObjects() {
+  private void prepareMoves() {
     lostObjects = new LostObjects(objects.services().inUse().losses(), clock, metrics::lostWith);
     moves = directory instanceof ClusterDirectory cluster
         ? new Moves(objects, types, ledgers, cluster, cluster.moveRoutes(), clock, stopTime, ofVerticles::replaced)

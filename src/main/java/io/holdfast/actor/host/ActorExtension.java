@@ -28,13 +28,13 @@ public final class ActorExtension implements Extension {
   }
 
   @Override
-  public ReplayedTable replay(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
+  public ReplayedTable newTable(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
     return new ReplayedActors(mayRepeat, layout, ActorDisk.of(journal), quotas);
   }
 
   @Override
-  public byte[] withNumber(byte[] fact, long number) {
+  public byte[] renumbered(byte[] fact, long number) {
     return StateNumbers.withNumber(fact, number);
   }
 

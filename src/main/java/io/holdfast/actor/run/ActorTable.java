@@ -22,7 +22,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.objects.OnDemandTable;
+import io.holdfast.host.objects.ServedTable;
 import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
@@ -82,7 +82,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 @ApiStatus.Internal
-public final class ActorTable implements OnDemandTable {
+public final class ActorTable implements ServedTable {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
   private static final int NAMES_AT_ONCE = 1_024;
   /** Each of these actors holds a page of its answers. */

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Sends a client's calls to the host of this JVM, if that is in a cluster. An object there keeps an answer until a
- * later call confirms it, and keeps a limited number. Calls that may wait in their object take no place, because they
+ * Sends a client's calls to the host of this JVM, if that is in a cluster. It limits the calls in flight, because an
+ * object there keeps only so many unconfirmed answers. Calls that may wait in their object take no place, because they
  * may wait for ever.
  */
 @ApiStatus.Internal

@@ -52,7 +52,7 @@ public final class WaitingCalls<T extends CallLanes.LaneCall> {
     return !lanes.waiting().isEmpty();
   }
 
-  /** The host has so many places, and none is taken: these calls wait for them, the first first. */
+  /** Sets the limits, and queues these calls again, in their order. */
   public synchronized void restart(long usualPlaces, long sparePlaces, List<T> calls) {
     lanes.setPlaces(usualPlaces, sparePlaces);
     calls.forEach(lanes::remove);

@@ -400,7 +400,7 @@ public final class JournalImport {
     }
     earlier.readFact(object.made().incarnation(), fact.encoded());
     out.fact(floor != null && Extension.owns(object.made())
-        ? Extension.INSTALLED.withNumber(fact.encoded(), floor.value()) : fact.encoded());
+        ? Extension.INSTALLED.renumbered(fact.encoded(), floor.value()) : fact.encoded());
   }
 
   private void requireReadable(byte[] fact) {

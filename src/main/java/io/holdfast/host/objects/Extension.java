@@ -18,8 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Adds objects that exist on demand, without a verticle, to a host and to the tools that read its journal. Actors are
- * the only extension, and this is the only file of the host that names them. The default methods, here and in the
- * interfaces that this one leads to, make a host without an extension.
+ * the only extension, and this is the only file of the host that uses their package. The default methods, here and in
+ * the interfaces that this one leads to, make a host without an extension.
  */
 @ApiStatus.Internal
 public interface Extension {
@@ -56,13 +56,13 @@ public interface Extension {
   }
 
   /** Returns an empty table for the records of one log. @param mayRepeat as {@link SessionLedger#mayRepeat} */
-  default ReplayedTable replay(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
+  default ReplayedTable newTable(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
     return new ReplayedTable() { };
   }
 
   /** For an import that raises all numbers: returns an encoded fact, with this number if it holds one. */
-  default byte[] withNumber(byte[] fact, long number) {
+  default byte[] renumbered(byte[] fact, long number) {
     return fact;
   }
 

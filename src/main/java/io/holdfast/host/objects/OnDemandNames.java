@@ -35,7 +35,7 @@ public final class OnDemandNames {
     return found(name.get());
   }
 
-  public static WrongType isReserved(String name) {
+  public static WrongType refusalOfReserved(String name) {
     String type = ActorNames.type(name);
     return new WrongType("the names that begin with " + type + "/ are those of the actors of the type " + type
         + "; use another name than '" + name + "'");

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The {@link Extension} at one host. Its objects have names of the form {@code TYPE/KEY}. The host asks it only about
- * names that no other object has. Thread-safe.
+ * The {@link Extension} at one host. Its objects have names of the form {@code TYPE/KEY}. It gets only the calls
+ * whose names no other object has. Thread-safe.
  */
 @ApiStatus.Internal
 public interface OnDemandObjects {
@@ -36,7 +36,7 @@ public interface OnDemandObjects {
   }
 
   /** Null unless it has the name, and this host serves it. */
-  default OnDemandTable tableOf(String name) {
+  default ServedTable tableOf(String name) {
     return null;
   }
 
@@ -72,7 +72,7 @@ public interface OnDemandObjects {
   Future<?> disown(int partition, HoldfastException reason);
 
   /** Empty unless this host leads that partition. */
-  Optional<? extends OnDemandTable> tableOf(int partition);
+  Optional<? extends ServedTable> tableOf(int partition);
 
   // ---------------------------------------------------------------- operations
 
@@ -156,11 +156,11 @@ public interface OnDemandObjects {
 
   /** Without an extension, each term has an empty table. */
   final class None implements OnDemandObjects {
-    private final Map<Integer, OnDemandTable> tables = new ConcurrentHashMap<>();
+    private final Map<Integer, ServedTable> tables = new ConcurrentHashMap<>();
 
     @Override
     public void own(int partition, ObjectServices services, ReplayedTable replayed, Map<String, TypeSchemas> schemas) {
-      tables.put(partition, new OnDemandTable() { });
+      tables.put(partition, new ServedTable() { });
     }
 
     @Override
@@ -169,7 +169,7 @@ public interface OnDemandObjects {
     }
 
     @Override
-    public Optional<OnDemandTable> tableOf(int partition) {
+    public Optional<ServedTable> tableOf(int partition) {
       return Optional.ofNullable(tables.get(partition));
     }
   }

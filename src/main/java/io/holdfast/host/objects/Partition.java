@@ -112,11 +112,11 @@ public final class Partition implements Replica {
 
   /** How many objects and actors it has, whether they run or not. */
   public long size() {
-    return replayed != null ? objects() : objects.lastingIn(index) + table().map(LogTable::size).orElse(0);
+    return replayed != null ? objects() : objects.lastingIn(index) + table().map(ExtensionTable::size).orElse(0);
   }
 
   /** Empty while the leader changes. */
-  private Optional<? extends LogTable> table() {
+  private Optional<? extends ExtensionTable> table() {
     ReplayedState now = replayed;
     return now != null ? Optional.of(now.table()) : extension.tableOf(index);
   }
@@ -333,7 +333,7 @@ public final class Partition implements Replica {
       }
     });
     records.addAll(sessions());
-    return table().map(LogTable::inHeap)
+    return table().map(ExtensionTable::inHeap)
         .map(ofActors -> new InHeap(records, withNeededAnswers(before(ofActors.objects())), ofActors.files()));
   }
 
@@ -359,7 +359,7 @@ public final class Partition implements Replica {
 
   @Override
   public void rewriteFiles(StoredRecords journal) {
-    OnDemandTable table = extension.tableOf(index).orElseThrow(CancellationException::new);
+    ServedTable table = extension.tableOf(index).orElseThrow(CancellationException::new);
     objects.lasting(index).forEachRemaining(object -> object.eraseRemoved().toCompletionStage().toCompletableFuture()
         .orTimeout(LONGEST_REWRITE_MINUTES, TimeUnit.MINUTES).join());
     table.rewriteFiles(journal);
@@ -373,7 +373,7 @@ public final class Partition implements Replica {
    */
   public Future<List<Integer>> storeWhatIsNeedless(Scheduler clock) {
     Ledger ofTerm = ledger;
-    OnDemandTable table = extension.tableOf(index).orElse(null);
+    ServedTable table = extension.tableOf(index).orElse(null);
     if (table == null) {
       return Future.failedFuture(changingLeader());
     }

@@ -107,7 +107,7 @@ public final class RecipeObjects implements Recipes.Runner {
               : "has no journal, and so never leads its cluster; give it a data directory")
           + ", or deploy the object only on the other nodes"));
     } else if (host.extension().reserves(name)) {
-      return Future.failedFuture(OnDemandNames.isReserved(name));
+      return Future.failedFuture(OnDemandNames.refusalOfReserved(name));
     }
     if (recipe.recipe.hasState() && !host.isDurable() && !host.hasChosenMemory()) {
       log.warn("'{}' is not durable, because this host has no journal: its state is lost with the host. To keep it, "

@@ -78,7 +78,7 @@ public final class ReplayedState {
    */
   ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
-    table = Extension.INSTALLED.replay(services.journal(), sessions::mayRepeat, this::layout, quotas);
+    table = Extension.INSTALLED.newTable(services.journal(), sessions::mayRepeat, this::layout, quotas);
     this.layout = layout;
     this.types = types;
     this.services = services;

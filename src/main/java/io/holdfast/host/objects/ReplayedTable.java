@@ -19,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** A table while its log is replayed. Its methods may wait for the disk. */
 @ApiStatus.Internal
-public interface ReplayedTable extends LogTable {
+public interface ReplayedTable extends ExtensionTable {
   /** Takes each record that belongs to no other object. */
   default void replay(StoredRecord record) {
     if (record instanceof Made || record instanceof Kept) {
@@ -39,7 +39,7 @@ public interface ReplayedTable extends LogTable {
     return FilePin.NONE;
   }
 
-  /** Of two objects with one name, removes the earlier. @param others the other objects' incarnations, by name */
+  /** Of two objects with one name, removes the earlier: from here, or from the other objects' incarnations by name. */
   default void keepLatest(Map<String, Long> others) {
   }
 

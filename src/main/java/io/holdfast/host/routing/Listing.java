@@ -9,7 +9,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.OnDemandObjects;
-import io.holdfast.host.objects.OnDemandTable;
+import io.holdfast.host.objects.ServedTable;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.JavaValues;
@@ -110,7 +110,7 @@ final class Listing {
   }
 
   Future<Part> here(Query query) {
-    Map<Integer, OnDemandTable> led = new TreeMap<>(); // a table lasts for one term
+    Map<Integer, ServedTable> led = new TreeMap<>(); // a table lasts for one term
     boolean isDivided = directory.layout().isDivided();
     IntStream.range(0, directory.layout().count()).forEach(partition -> extension.tableOf(partition)
         .filter(table -> !isDivided || directory.leads(partition)).ifPresent(table -> led.put(partition, table)));

@@ -176,7 +176,7 @@ public final class ObjectService {
       boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
       boolean isReserved = isFree && name.isPresent() && extension.reserves(name.get());
       if (isReserved && !type.equals(ActorNames.type(name.get()))) {
-        throw OnDemandNames.isReserved(name.get());
+        throw OnDemandNames.refusalOfReserved(name.get());
       } else if (isReserved || isFree && known == null && extension.classes().model(type) != null) {
         return Future.succeededFuture(OnDemandNames.created(type, name, CreateOptions.of(type, options).own()));
       } else if (known == null || !isFree && known.lacksOptions(options)) { // only a new object needs them
@@ -278,7 +278,7 @@ public final class ObjectService {
           + "' cannot be deployed here, because this node owns no objects; start its host "
           + "without callsOnly(), or deploy on another node"));
     } else if (name != null && extension.reserves(name)) {
-      return Future.failedFuture(OnDemandNames.isReserved(name));
+      return Future.failedFuture(OnDemandNames.refusalOfReserved(name));
     }
     return Future.succeededFuture(name).map(Names::requireValid).compose(valid -> claim(name,
         () -> keptHere(objects.make(name, type, new DictValue(Map.of()), CreateOptions.FOR_EVER, false, factory, null)),

@@ -1,6 +1,5 @@
 package io.holdfast.model.binding;
 
-import io.holdfast.journal.format.Entry;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;

@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** The objects that the {@link Extension} has in one log, whether they are replayed or served. Thread-safe. */
 @ApiStatus.Internal
-public interface LogTable {
+public interface ExtensionTable {
   default int size() {
     return 0;
   }

@@ -13,9 +13,9 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** A table that this host serves, for one term. Futures complete on any thread. */
 @ApiStatus.Internal
-public interface OnDemandTable extends LogTable {
-  /** At least so many names from this one on, in order, each with its object as a listing shows it, or with null. */
-  default Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int most) {
+public interface ServedTable extends ExtensionTable {
+  /** The names from this one on, in order, each with its creation, or with null if a listing leaves it out. */
+  default Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int atLeast) {
     return Future.succeededFuture(Collections.emptyIterator());
   }
 
