@@ -112,7 +112,7 @@ class ActorsOnDiskTest {
 
   @BeforeEach
   void begin() {
-    classes.add(this, Actors.of(SumActor.class).read());
+    classes.add(this, Actors.of(SumActor.class).read(), List.of());
     lead(replay(List.of()));
     IntStream.range(0, ACTORS).forEach(key -> assertThat(done(sum(key).add(key + 1))).isEqualTo(key + 1));
     pass(6);
@@ -244,7 +244,7 @@ class ActorsOnDiskTest {
 
   @Test
   void failedMessagesGoToDiskWithTheirActorsAndAreFoundThere() {
-    classes.add(this, Actors.of(SumActor.class, Shop.CartActor.class).read());
+    classes.add(this, Actors.of(SumActor.class, Shop.CartActor.class).read(), List.of());
     kit.stub("jobs", call -> Integer.parseInt("none"));
     call("cart/1", "tell", "jobs", "put", 1, 2);
     pass(6);
@@ -266,7 +266,7 @@ class ActorsOnDiskTest {
           actor.remind("r", Duration.ofSeconds(20), Steps.step("work"));
           return Future.succeededFuture();
         });
-    classes.add(this, Actors.of(SumActor.class).and(Scripted.class, () -> new Scripted(steps)).read());
+    classes.add(this, Actors.of(SumActor.class).and(Scripted.class, () -> new Scripted(steps)).read(), List.of());
     IntStream.range(0, slow).forEach(key -> call("script/" + key, "run", "plan"));
     done(sum(0).addEvery(22));
     pass(23);

@@ -230,7 +230,7 @@ class BacklogTest {
     // A session in each turn, because whoever packs an actor asks whether its sessions live.
     List<JournalRecord.Progress> session = List.of(new JournalRecord.Progress("a", 1, null));
     log.forEach(record -> actors.replay(!(record instanceof StoredRecord.Turn turn) ? record : new StoredRecord.Turn(
-        turn.incarnation(), turn.firstNumber(), turn.facts(), session, List.of())));
+        turn.incarnation(), turn.firstNumber(), turn.facts(), session, List.of(), null)));
     assertThat(packings).as("actors that have made room during the replay").hasPositiveValue();
     lead(actors);
     assertThat(packings.get()).isBetween(3L, messages / 2L);

@@ -80,7 +80,7 @@ class EntriesRandomTest {
 
   private void begin(ActorDisk where) {
     disk = where;
-    classes.add(this, Actors.of(Shelf.class, () -> new Shelf(steps)).read());
+    classes.add(this, Actors.of(Shelf.class, () -> new Shelf(steps)).read(), List.of());
     IntStream.range(0, ACTORS).forEach(actor -> expected.put(actor, new TreeMap<>()));
     start();
   }

@@ -89,7 +89,7 @@ class IdempotencyKeysTest {
   void begin() {
     journal.protocol = ActorFact.PROTOCOL_OF_ANSWERS;
     kit.limits().setIdempotencyMs(RETENTION_SECONDS * 1_000L);
-    classes.add(this, Actors.of(TillActor.class).read());
+    classes.add(this, Actors.of(TillActor.class).read(), List.of());
     lead(List.of());
   }
 
@@ -252,7 +252,7 @@ class IdempotencyKeysTest {
   @Test
   void aRepeatMayHaveTheNamesOfAnotherVersion() {
     assertGives(5, call("a", "pay", 5));
-    classes.add(this, Actors.of(RenamedTillActor.class).read());
+    classes.add(this, Actors.of(RenamedTillActor.class).read(), List.of());
     lead(List.copyOf(log));
     CallData same = data("till/1", "a", "charge");
     assertGives(5, start(same.asking(same.target(), "charge", Arguments.named(DictValue.of("amount", 5))), "")
@@ -260,7 +260,7 @@ class IdempotencyKeysTest {
     assertGives(5, call("a", "pay", 5));
     assertThat(call("a", "charge", 6).cause()).hasMessageContaining("use a new key");
     assertGives(12, call("b", "charge", 7));
-    classes.add(this, Actors.of(TillActor.class).read());
+    classes.add(this, Actors.of(TillActor.class).read(), List.of());
     lead(List.copyOf(log));
     assertGives(12, call("b", "pay", 7, "EUR"));
   }
@@ -391,7 +391,7 @@ class IdempotencyKeysTest {
     assertThat(quota.usedHere().bytes()).isGreaterThan(190_000);
     pass(6);
     assertThat(disk.dataBytes).isGreaterThan(190_000);
-    classes.add(this, List.of());
+    classes.add(this, List.of(), List.of());
     lead(log);
     pass(RETENTION_SECONDS + 10);
     disk.passTime();

@@ -35,7 +35,8 @@ final class Life implements Journal {
   @Override
   public Future<Void> append(JournalRecord record, ReplyContext context) {
     StoredRecord stored = record instanceof TurnRecord turn ? new StoredRecord.Turn(turn.incarnation(),
-        turn.firstNumber(), turn.facts().stream().map(turn.codec()::encode).toList(), turn.sessions(), turn.answers())
+        turn.firstNumber(), turn.facts().stream().map(turn.codec()::encode).toList(), turn.sessions(), turn.answers(),
+        null)
         : (StoredRecord) record;
     Promise<Void> kept = Promise.promise();
     unkept.add(() -> {

@@ -220,7 +220,8 @@ class MessageCrashTest {
   @MethodSource("seeds")
   void eachMessageIsTakenOrRefusedOnceAndInOrder(int seed) {
     Random random = Seeds.random(seed);
-    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(random)).read());
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(random)).read(),
+        List.of());
     start();
     for (int step = 0; step < 300; step++) {
       if (disk.exists()) {
@@ -263,7 +264,7 @@ class MessageCrashTest {
           actor.send(ObjectCall.of("jobs", "put", 1));
           actor.remind("r", Duration.ZERO, Steps.step("fail"));
           return Future.succeededFuture();
-        }))).read());
+        }))).read(), List.of());
     start();
     life.protocol = ActorFact.PROTOCOL;
     life.host.stub("jobs", call -> Integer.parseInt("" + tried.add(call)));
@@ -287,7 +288,7 @@ class MessageCrashTest {
     classes.add(this, Actors.of(Scripted.class, () -> new Scripted(Map.of("pay", actor -> {
       actor.task(Buyer.Bank.class, Buyer.Bank::ring);
       return Future.succeededFuture();
-    }))).read());
+    }))).read(), List.of());
     start();
     life.protocol = ActorFact.PROTOCOL;
     PromisedCall call = new PromisedCall(CallTarget.of("script/1"), "run", Arguments.positional(Value.of("pay")),
@@ -339,7 +340,7 @@ class MessageCrashTest {
       actor.send(ObjectCall.of("jobs", "put", name));
       return Future.succeededFuture();
     }));
-    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(steps)).read());
+    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(steps)).read(), List.of());
     start();
   }
 
@@ -389,7 +390,7 @@ class MessageCrashTest {
         () -> PartitionLayout.UNDIVIDED, ActorDisk.NONE, Map.of());
     copy.replay(StoredActor.made("sender/0", 1));
     copy.replay(new StoredRecord.Turn(1, 1, List.of(), List.of(new JournalRecord.Progress("ended", 1, null)),
-        List.of()));
+        List.of(), null));
     assertThat(copy.capture().next().result().orElseThrow().sessions()).hasSize(1);
     sessions.clear();
     assertThat(copy.capture().next().result().orElseThrow().sessions()).isEmpty();
@@ -398,7 +399,8 @@ class MessageCrashTest {
 
   @Test
   void theMessagesOfADroppedSenderMayComeAgainUntilItsEndIsDurable() {
-    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read(),
+        List.of());
     start();
     sender(0).go("0", 1);
     life.keep(2); // the sender's creation and its turn
@@ -413,7 +415,7 @@ class MessageCrashTest {
 
   @Test
   void theTableOfAnEndedTermKeepsNoActors() {
-    classes.add(this, Actors.of(SenderActor.class).read());
+    classes.add(this, Actors.of(SenderActor.class).read(), List.of());
     start();
     sender(0).go("0", 1);
     assertThat(life.table.inHeapFrom("", true)).hasNext();
@@ -424,7 +426,8 @@ class MessageCrashTest {
 
   @Test
   void aTargetThatHasTakenManyLaterMessagesStillTakesTheEarliest() {
-    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read());
+    classes.add(this, Actors.of(SenderActor.class).and(TargetActor.class, () -> new TargetActor(new Random(1))).read(),
+        List.of());
     start();
     life.host.limits().setAnswersPerSession(3);
     for (int round = 0; round < 10; round++) {

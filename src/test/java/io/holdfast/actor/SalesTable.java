@@ -62,7 +62,7 @@ final class SalesTable implements AutoCloseable {
   }
 
   void deploy(Class<? extends Actor<?>> type) {
-    classes.add(this, Actors.of(type).read());
+    classes.add(this, Actors.of(type).read(), List.of());
   }
 
   /** The journal begins with the numbers that a leader of version 0.3 would have left: above the incarnations. */

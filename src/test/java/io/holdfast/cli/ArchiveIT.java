@@ -9,7 +9,7 @@ import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.Directories;
 import io.holdfast.kit.ReleaseTest;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.InstalledPrograms;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -158,7 +158,7 @@ class ArchiveIT {
   @Test
   void theUnitLetsTheHostReadSecretsOfRootAndDoesNotRestartAfterAWrongSetting() throws Exception {
     assumeMachine(ROOT, "only root can act as systemd");
-    assumeTrue(Terminal.ofProcess().program("openssl").isPresent(), "openssl is not installed");
+    assumeTrue(InstalledPrograms.find("openssl").isPresent(), "openssl is not installed");
     Path etc = Files.createDirectory(directory.resolve("etc"));
     String users = etc.resolve("users.json").toString();
     assertThat(CommandRun.run(etc, Map.of(), "users", "add", "ana", "--file", users).code()).isZero();
@@ -187,7 +187,7 @@ class ArchiveIT {
   @ParameterizedTest
   @ValueSource(strings = {"holdfast.service", "holdfast-backup.service", "holdfast-worker.service"})
   void systemdAcceptsTheUnit(String name) throws Exception {
-    assumeTrue(Terminal.ofProcess().program("systemd-analyze").isPresent(), "systemd-analyze is not installed");
+    assumeTrue(InstalledPrograms.find("systemd-analyze").isPresent(), "systemd-analyze is not installed");
     String unit = Files.readString(release.resolve("examples/systemd/" + name));
     assertThat(unit).containsAnyOf("ExecStart=/opt/holdfast/holdfast ", "python3 -m holdfast.worker ");
     Path installed = Files.writeString(directory.resolve(name),

@@ -11,7 +11,7 @@ import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.InstalledPrograms;
 import io.holdfast.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class BackupToS3IT {
 
   @Test
   void aHostIsBackedUpAndRestoredAndGoesOnWhenTheBucketIsGone() throws Exception {
-    assumeTrue(Terminal.ofProcess().program("weed").isPresent(), "SeaweedFS is not installed");
+    assumeTrue(InstalledPrograms.find("weed").isPresent(), "SeaweedFS is not installed");
     try (S3Server s3 = new S3Server(directory.resolve("s3"));
         TestHost host = TestHost.serve(directory, "--declare", "hits=counter")) {
       String at = host.at("bridge");

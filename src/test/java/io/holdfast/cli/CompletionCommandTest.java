@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.Skips;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.InstalledPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +52,7 @@ class CompletionCommandTest {
 
   @Test
   void zshCompletesThem() throws Exception {
-    assumeTrue(Terminal.ofProcess().program("zsh").isPresent(), "zsh is not installed");
+    assumeTrue(InstalledPrograms.find("zsh").isPresent(), "zsh is not installed");
     Ended ended = ask("zsh", "autoload -Uz compinit && compinit -u -d ./dump && source ./script\n"
         + "emulate sh && setopt kshglob noshglob braceexpand\n" // as zsh does for completions of bash
         + ASK);

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.InstalledPrograms;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class ServiceExamplesIT {
 
   @Test
   void theyWorkWithAHostThatHasTheTlsAndTheUsersOfTheManifest() throws Exception {
-    assumeTrue(Stream.of("openssl", "curl", "python3").allMatch(name -> Terminal.ofProcess().program(name).isPresent()),
+    assumeTrue(Stream.of("openssl", "curl", "python3").allMatch(name -> InstalledPrograms.find(name).isPresent()),
         "openssl, curl or python3 is not installed");
     writeFiles();
     try (CommandRun host = holdfast("serve --config holdfast.json --authkey-file authkey --bridge 127.0.0.1:0 "

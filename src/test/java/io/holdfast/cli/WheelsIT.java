@@ -9,7 +9,7 @@ import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.InstalledPrograms;
 import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class WheelsIT {
     Path tools = Files.createDirectory(directory.resolve("tools"));
     for (String tool : List.of("bash", "cat", "cksum", "cp", "dirname", "env", "find", "grep", "head", "ls", "mkdir",
         "mv", "nice", "readlink", "rm", "rmdir", "sed", "sh", "sleep", "tail", "uname", "wc")) {
-      tool(tools, tool, Terminal.ofProcess().program(tool).orElseThrow());
+      tool(tools, tool, InstalledPrograms.find(tool).orElseThrow());
     }
     tool(tools, "python3", python.program().toString());
     return tools;

@@ -186,7 +186,7 @@ class KeptFirstTest {
 
   private static Turn expired(long incarnation, long number) {
     return new Turn(incarnation, number, List.of(new FactCodec(Nothing.class).encode(new CommonFact.Expired())),
-        List.of(), List.of());
+        List.of(), List.of(), null);
   }
 
   sealed interface Nothing permits None {

@@ -28,12 +28,12 @@ class ReplayedStateTest {
     for (String session : List.of("alive", "ended", "unconfirmed", "confirmed late")) {
       List<Progress> progress = List.of(new Progress(session, 0, null));
       state.replay(new Turn(1, 1, List.of(), progress, List.of(new Answer(session, 1, Value.of("x".repeat(1_000)),
-          null, session.contains("confirmed") ? new Removed(0, 0, List.of()) : null))));
+          null, session.contains("confirmed") ? new Removed(0, 0, List.of()) : null)), null));
       if (!session.equals("alive")) {
         state.replay(new SessionEnded(session));
       }
       if (session.equals("confirmed late")) {
-        state.replay(new Turn(1, 1, List.of(), progress, List.of(Answer.received(session, 1))));
+        state.replay(new Turn(1, 1, List.of(), progress, List.of(Answer.received(session, 1)), null));
       }
     }
 

@@ -13,6 +13,7 @@ import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.kit.FakeClock;
+import io.holdfast.server.settings.InstalledPrograms;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.json.JsonArray;
@@ -68,7 +69,7 @@ class SignInTest extends HttpHost {
 
   @Test
   void theProgramOfTheGuideSignsIn(@TempDir Path directory) throws Exception {
-    assumeTrue(Terminal.ofProcess().program(Terminal.PYTHON).isPresent(), "Python is not installed");
+    assumeTrue(InstalledPrograms.find(Terminal.PYTHON).isPresent(), "Python is not installed");
     Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
         .matcher(Files.readString(Path.of("docs/http.md")));
     assertThat(program.find()).isTrue();

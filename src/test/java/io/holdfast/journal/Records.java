@@ -33,7 +33,7 @@ public final class Records {
 
   /** A turn of one fact, by nobody. */
   public static TurnRecord said(String name, long incarnation, long number, String text) {
-    return new TurnRecord(name, incarnation, number, List.of(new Said(text)), CODEC, List.of(), List.of());
+    return new TurnRecord(name, incarnation, number, List.of(new Said(text)), CODEC, List.of(), List.of(), null);
   }
 
   /** A turn of calls of two sessions, one of which failed. */
@@ -42,7 +42,7 @@ public final class Records {
         List.of(new Progress("s/1", 12, new long[] {3, 9}), new Progress("s/2", 1, null)),
         List.of(new Answer("s/1", 14, Value.of("done"), null),
             new Answer("s/2", 2, null, new HoldfastException.Failed("ValueError", "no", List.of(1, "x"), "at …")),
-            new Answer("s/1", 15, null, new HoldfastException.Full("it is full"))));
+            new Answer("s/1", 15, null, new HoldfastException.Full("it is full"))), null);
   }
 
   public static Dropped dropped(String name, long incarnation) {

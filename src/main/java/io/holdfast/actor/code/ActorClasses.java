@@ -58,10 +58,6 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
         .computeIfAbsent(SHARED_MAP, first -> new ActorClasses());
   }
 
-  public void add(Object deployment, List<ActorClass> classes) {
-    add(deployment, classes, List.of());
-  }
-
   public synchronized void add(Object deployment, List<ActorClass> classes, List<TaskCode> ofTasks) {
     deployments.put(deployment, classes);
     Optional.ofNullable(deployedTasks.put(deployment, ofTasks)).ifPresent(gone -> gone.forEach(TaskCode::replaced));

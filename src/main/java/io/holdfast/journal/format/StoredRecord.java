@@ -32,10 +32,6 @@ public sealed interface StoredRecord
   /** A {@link TurnRecord}. */
   record Turn(long incarnation, long firstNumber, List<byte[]> facts, List<Progress> sessions, List<Answer> answers,
       TurnStamp stamp) implements StoredRecord {
-    /** A turn without a stamp. */
-    public Turn(long incarnation, long firstNumber, List<byte[]> facts, List<Progress> sessions, List<Answer> answers) {
-      this(incarnation, firstNumber, facts, sessions, answers, null);
-    }
   }
 
   /**

@@ -20,9 +20,4 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record TurnRecord(String object, long incarnation, long firstNumber, List<Object> facts, FactCodec codec,
     List<Progress> sessions, List<Answer> answers, TurnStamp stamp) implements JournalRecord {
-  /** A turn without a stamp. */
-  public TurnRecord(String object, long incarnation, long firstNumber, List<Object> facts, FactCodec codec,
-      List<Progress> sessions, List<Answer> answers) {
-    this(object, incarnation, firstNumber, facts, codec, sessions, answers, null);
-  }
 }

@@ -70,11 +70,6 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
     return path.equals("~") || path.startsWith("~/");
   }
 
-  /** The path of a program on the PATH. */
-  public Optional<String> program(String name) {
-    return new ProgramSearch(environment).find(name);
-  }
-
   /** The path of the Python 3 on the PATH. */
   public Optional<String> python() {
     return new ProgramSearch(environment).python();

@@ -32,7 +32,7 @@ class ReplayedActorsTest {
     for (int round = 0; round <= ROUNDS; round++) {
       for (int actor = 1; actor <= ACTORS; actor++) {
         actors.replay(round == 0 ? StoredActor.made("Account/" + actor, actor) : new StoredRecord.Turn(actor, round,
-            List.of(state(actor, round)), List.of(new Progress("a", 1, null)), List.of()));
+            List.of(state(actor, round)), List.of(new Progress("a", 1, null)), List.of(), null));
       }
     }
     assertThat(packings.get()).isBetween(1L, ROUNDS * ACTORS * 3L / 5);

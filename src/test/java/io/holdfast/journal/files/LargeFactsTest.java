@@ -57,7 +57,7 @@ class LargeFactsTest {
 
   @Test
   void aRecordOfTheJournalTakesTwoCopies() throws Exception {
-    TurnRecord turn = new TurnRecord("large", 1, 1, List.of(text), codec, List.of(), List.of());
+    TurnRecord turn = new TurnRecord("large", 1, 1, List.of(text), codec, List.of(), List.of(), null);
     assertThat(copies(() -> RecordCodec.encode(turn))).isLessThan(2.5);
   }
 

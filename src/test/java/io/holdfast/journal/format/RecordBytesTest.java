@@ -53,14 +53,14 @@ class RecordBytesTest {
         new Answer("n/1", 7, null, new Failed("E", "no", List.of(Value.of(1)), "s")));
     written(RecordCodec.encode(made), "01 ac02 046a6f6273 057175657565 0d7b226d617873697a65223a307d");
     written(RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)), new FactCodec(Fact.class),
-        List.of(), List.of())), "02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
+        List.of(), List.of(), null)), "02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)), new FactCodec(Fact.class),
-        sessions, answers)), "02 ac02 09 01 036e2f31 05 02 02 02 03 00 05 00 0474727565 00 06 01 06 046e6f6e65"
+        sessions, answers, null)), "02 ac02 09 01 036e2f31 05 02 02 02 03 00 05 00 0474727565 00 06 01 06 046e6f6e65"
         + " 00 07 01 12 026e6f 0145 035b315d 0173 01 125b2267726f776e222c7b226279223a317d5d");
     List<Answer> removed = List.of(new Answer("n/1", 5, Value.of(true), null, new Removed(0, 1, List.of())),
         Answer.received("n/1", 4));
     written(RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)), new FactCodec(Fact.class),
-        sessions, removed)), "02 ac02 09 01 036e2f31 05 02 02 02 02 00 05 02 0474727565 00 01 00 00 04 03"
+        sessions, removed, null)), "02 ac02 09 01 036e2f31 05 02 02 02 02 00 05 02 0474727565 00 01 00 00 04 03"
         + " 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new Dropped("jobs", 300, null)), "03 ac02 046a6f6273 00");
     written(RecordCodec.encode(new Dropped("jobs", 300, new CallNumber("n/1", 8))),
@@ -69,7 +69,7 @@ class RecordBytesTest {
         "04 036e2f31 020102 904e 03616e61");
     written(RecordCodec.encode(new SessionEnded("n/1")), "05 036e2f31");
     written(RecordCodec.encode(new BatchRecord(List.of(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)),
-        new FactCodec(Fact.class), List.of(), List.of())))),
+        new FactCodec(Fact.class), List.of(), List.of(), null)))),
         "06 01 1a 02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new TypeSchemas("cart", 3, List.of(DictValue.of("version", 2)), 1)),
         "09 0463617274 03 01 0d7b2276657273696f6e223a327d 01");
