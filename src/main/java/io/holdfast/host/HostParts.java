@@ -64,7 +64,7 @@ import java.util.function.Supplier;
  * The parts of one host. The constructor puts them together in steps, each of which uses the earlier ones, and no field
  * changes afterwards. A part gets a later one through a function. {@link HostLife} starts and stops them.
  */
-final class HostParts implements LocalParts, RecipeObjects.HostSide {
+final class HostParts implements LocalParts {
   /** The share of the maximum heap above which objects may not grow. */
   private static final int HEAP_PERCENT = 90;
 
@@ -162,7 +162,8 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
     quotaExchange = new QuotaExchange(objects, directory);
     windDown = new WindDown(objects, clock, stopTime);
     standIns = new StandIns(objects, directory, platform::newId, clock);
-    recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, this);
+    recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, this,
+        options.isCallsOnly(), options.hasChosenJournal());
   }
 
   private void joinExtension() {
@@ -308,27 +309,7 @@ final class HostParts implements LocalParts, RecipeObjects.HostSide {
   }
 
   @Override
-  public boolean isShortOfMemory() {
-    return heap.isFull();
-  }
-
-  @Override
   public String newId() {
     return platform.newId();
-  }
-
-  @Override
-  public boolean isDurable() {
-    return journal.durable();
-  }
-
-  @Override
-  public boolean hasChosenMemory() {
-    return options.hasChosenJournal();
-  }
-
-  @Override
-  public boolean isCallsOnly() {
-    return options.isCallsOnly();
   }
 }

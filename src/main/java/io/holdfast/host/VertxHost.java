@@ -174,7 +174,7 @@ public final class VertxHost implements Shareable {
   /** The host, if a client has started it and nobody has taken it over. */
   Optional<Host> ofClients() {
     return Optional.ofNullable(clients.get()).flatMap(waiting -> host().filter(waiting::owns))
-        .filter(host -> host.parts.isCallsOnly());
+        .filter(host -> host.parts.options.isCallsOnly());
   }
 
   // ---------------------------------------------------------------- verticles that share a server

@@ -2,11 +2,7 @@ package io.holdfast.host.cluster;
 
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LostObjects;
-import io.holdfast.host.objects.Moves;
-import io.holdfast.host.objects.OnDemandObjects;
-import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.RecipeObjects;
-import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.WindDown;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
@@ -16,18 +12,10 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** What the core needs of its host. These parts are made after the core, which asks for none before it is opened. */
 @ApiStatus.Internal
-public interface LocalParts {
-  Routes router();
-
-  Partitions partitions();
-
+public interface LocalParts extends RecipeObjects.HostSide {
   LocalObjects objects();
 
-  OnDemandObjects extension();
-
   RecipeObjects recipeObjects();
-
-  Moves moves();
 
   WindDown windDown();
 
@@ -39,8 +27,6 @@ public interface LocalParts {
 
   /** The names of all objects that those of this node and its clients refer to. */
   Future<Set<String>> needed();
-
-  boolean isShortOfMemory();
 
   /** An id that nobody can guess. */
   String newId();

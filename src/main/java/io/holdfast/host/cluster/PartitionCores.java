@@ -183,7 +183,7 @@ final class PartitionCores implements Peers.Own {
     }
     return new Share(layout.version(), true, all.stream().noneMatch(core -> core.copy.isChanging()),
         takesWork() && !(hasFormerBalancer() && node.classes().isOutdone()), // it would give this host leads
-        node.local().isShortOfMemory(),
+        node.local().objects().services().shortOfMemory().getAsBoolean(),
         all.stream().filter(core -> receiver.equals(core.leadership.leader())).map(core -> core.index).toList(),
         all.stream().flatMap(core -> core.described().stream()).toList());
   }

@@ -50,12 +50,15 @@ public final class RecipeObjects implements Recipes.Runner {
   private final Directory directory;
   private final Scheduler clock;
   private final HostSide host;
+  private final boolean isDurable;
+  private final boolean isCallsOnly;
+  private final boolean hasChosenMemory; // the program has said that it wants no journal
   private final Map<String, Long> expectedUntilMs = new ConcurrentHashMap<>();
   private final Set<String> withdrawn = ConcurrentHashMap.newKeySet(); // in this node's memory, without a recipe
   private volatile boolean isOpen;
   private volatile boolean isLeaving;
 
-  /** What this needs of its host. */
+  /** The parts of the host that are made after this one. */
   public interface HostSide {
     Routes router();
 
@@ -64,23 +67,19 @@ public final class RecipeObjects implements Recipes.Runner {
     OnDemandObjects extension();
 
     Moves moves();
-
-    boolean isDurable();
-
-    /** Whether the program has said that it wants no journal. */
-    boolean hasChosenMemory();
-
-    boolean isCallsOnly();
   }
 
   public RecipeObjects(Recipes recipes, StandingObjects standing, LocalObjects objects, Directory directory,
-      Scheduler clock, HostSide host) {
+      Scheduler clock, HostSide host, boolean isCallsOnly, boolean hasChosenMemory) {
     this.recipes = recipes;
     this.standing = standing;
     this.objects = objects;
     this.directory = directory;
     this.clock = clock;
     this.host = host;
+    this.isCallsOnly = isCallsOnly;
+    this.hasChosenMemory = hasChosenMemory;
+    isDurable = objects.services().journal().durable();
   }
 
   // ---------------------------------------------------------------- recipes come and go
@@ -103,13 +102,13 @@ public final class RecipeObjects implements Recipes.Runner {
       return Future.succeededFuture();
     } else if (!canRun()) {
       return Future.failedFuture(new BadArguments("'" + name + "' can never run on this node, which "
-          + (host.isCallsOnly() ? "only calls objects; start its host without callsOnly()"
+          + (isCallsOnly ? "only calls objects; start its host without callsOnly()"
               : "has no journal, and so never leads its cluster; give it a data directory")
           + ", or deploy the object only on the other nodes"));
     } else if (host.extension().reserves(name)) {
       return Future.failedFuture(OnDemandNames.refusalOfReserved(name));
     }
-    if (recipe.recipe.hasState() && !host.isDurable() && !host.hasChosenMemory()) {
+    if (recipe.recipe.hasState() && !isDurable && !hasChosenMemory) {
       log.warn("'{}' is not durable, because this host has no journal: its state is lost with the host. To keep it, "
           + "deploy a HostVerticle (see docs/verticles.md). If memory is what you want, say so with the setting "
           + "inMemory, or with HostOptions.setJournal(new MemoryJournal())", name);
@@ -128,7 +127,7 @@ public final class RecipeObjects implements Recipes.Runner {
   }
 
   private boolean canRun() {
-    return !host.isCallsOnly() && (host.isDurable() || directory.isAlone() || directory.spreadsObjects());
+    return !isCallsOnly && (isDurable || directory.isAlone() || directory.spreadsObjects());
   }
 
   /** A factory or a first state that fails, fails the deployment. A stored state that does not fit stops the calls. */
@@ -224,7 +223,7 @@ public final class RecipeObjects implements Recipes.Runner {
     ObjectType type = ObjectType.ofStanding(recipe.type.name());
     LocalObjects.Registered[] mine = new LocalObjects.Registered[1];
     return directory.claim(name, () -> mine[0] = objects.make(name, type, HostNotes.OF_STANDING, CreateOptions.FOR_EVER,
-        host.isDurable(), () -> new StandingInstance(recipes), null))
+        isDurable, () -> new StandingInstance(recipes), null))
         .compose(owner -> mine[0] == null || !mine[0].created() ? Future.succeededFuture()
             : mine[0].entry().made().<Void>mapEmpty()
                 .recover(why -> directory.release(name).transform(released -> Future.failedFuture(why))));
