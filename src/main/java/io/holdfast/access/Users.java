@@ -1,6 +1,6 @@
 package io.holdfast.access;
 
-import java.security.SecureRandom;
+import io.holdfast.system.RandomBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +16,12 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Users {
   private final Map<String, User> users = new HashMap<>(); // guarded by this, so that nobody sees half a change
   private final DenialLog refusals = new DenialLog();
-  private final byte[] nobodysKey = new byte[UserKey.MOST];
+  private final byte[] nobodysKey = RandomBytes.of(UserKey.MOST); // nobody can prove that they have it
   private volatile Map<String, TokenClaim> tokens = Map.of(); // by hash; replaced as a whole, so requests take no lock
   private volatile Supplier<CompletionStage<Void>> refresh = () -> CompletableFuture.completedStage(null);
 
   /** Starts with the users of this file; {@link #replace} changes them. */
   public Users(UsersFile file) {
-    new SecureRandom().nextBytes(nobodysKey); // nobody can prove that they have it
     replace(file);
   }
 

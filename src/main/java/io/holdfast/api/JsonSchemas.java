@@ -86,7 +86,7 @@ public final class JsonSchemas {
     return new JsonArray(types.stream().map(this::describe).toList());
   }
 
-  private static JsonObject typed(String type) {
+  public static JsonObject typed(String type) {
     return new JsonObject().put("type", type);
   }
 

@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.wire.AuthProof.base64;
+
 import io.holdfast.access.Users;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -210,9 +212,5 @@ public final class Handshake {
     } catch (IllegalArgumentException e) {
       throw new BadArguments("\"" + name + "\" must be base64");
     }
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
   }
 }

@@ -257,9 +257,9 @@ final class BridgeLink implements FrameDecoder.Sink {
     }
     provedMs = System.nanoTime() / 1_000_000;
     DictValue resume = before.map(earlier -> DictValue.of("session", earlier.session(), "proof",
-        CallFrames.base64(AuthProof.resume(earlier.secret(), challenge, nonce)))).orElse(null);
-    CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", CallFrames.base64(nonce),
-        "proof", CallFrames.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
+        AuthProof.base64(AuthProof.resume(earlier.secret(), challenge, nonce)))).orElse(null);
+    CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", AuthProof.base64(nonce),
+        "proof", AuthProof.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
         "lease", address.leaseMs(), "idle", SessionLife.SILENCE_MS, "resume", resume,
         "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true));
     flush();

@@ -25,7 +25,7 @@ class CallRecorder {
   }
 
   Object newProxy() {
-    return TypedProxies.withObjects(model, "a batch of calls of a ", this::note);
+    return TypedProxies.withObjects(model, () -> "a batch of calls of a " + model.name(), this::note);
   }
 
   private Future<Object> note(OperationModel operation, Object[] arguments) {

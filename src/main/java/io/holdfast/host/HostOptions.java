@@ -99,7 +99,6 @@ public final class HostOptions {
     checksUsers = other.checksUsers;
     stuck = other.stuck;
     anonymousIdleMs = other.anonymousIdleMs;
-    hasChosenJournal = other.hasChosenJournal;
     callsOnly = other.callsOnly;
   }
 

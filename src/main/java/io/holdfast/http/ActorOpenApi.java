@@ -1,5 +1,7 @@
 package io.holdfast.http;
 
+import static io.holdfast.api.JsonSchemas.typed;
+
 import io.holdfast.api.ClassApi;
 import io.holdfast.api.JsonSchemas;
 import io.holdfast.api.UniqueNames;
@@ -231,9 +233,5 @@ final class ActorOpenApi {
 
   private static JsonObject whole() {
     return typed("integer").put("format", "int64");
-  }
-
-  private static JsonObject typed(String type) {
-    return new JsonObject().put("type", type);
   }
 }

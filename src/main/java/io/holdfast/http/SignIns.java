@@ -1,5 +1,7 @@
 package io.holdfast.http;
 
+import static io.holdfast.wire.AuthProof.base64;
+
 import io.holdfast.access.Principal;
 import io.holdfast.access.UserToken;
 import io.holdfast.bridge.Handshake;
@@ -273,9 +275,5 @@ final class SignIns {
 
   private String newSecret() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(RandomBytes.of(32));
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
   }
 }

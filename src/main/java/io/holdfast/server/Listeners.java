@@ -77,10 +77,8 @@ final class Listeners {
   /** Before the host has started, so that it can say how far it is. */
   Future<Void> openHttp(BooleanSupplier hasStarted) {
     return httpAt.isEmpty() ? Future.succeededFuture()
-        : HttpEntrance.start(host, httpOptions(httpAt.get()), hasStarted).<Void>map(opened -> {
-          http = opened;
-          return null;
-        }).recover(failure -> leftOut(Setting.HTTP, httpAt.get(), failure));
+        : HttpEntrance.start(host, httpOptions(httpAt.get()), hasStarted).andThen(opened -> http = opened.result())
+            .<Void>mapEmpty().recover(failure -> leftOut(Setting.HTTP, httpAt.get(), failure));
   }
 
   private HttpOptions httpOptions(Endpoint at) {
@@ -100,10 +98,9 @@ final class Listeners {
   }
 
   private Future<Void> openBridge(Endpoint at) {
-    return Bridge.start(host, settings.formerLimits().applyTo(bridgeOptions(at))).<Void>map(opened -> {
-      bridge = opened;
-      return null;
-    }).recover(failure -> leftOut(Setting.BRIDGE, at, failure));
+    return Bridge.start(host, settings.formerLimits().applyTo(bridgeOptions(at)))
+        .andThen(opened -> bridge = opened.result())
+        .<Void>mapEmpty().recover(failure -> leftOut(Setting.BRIDGE, at, failure));
   }
 
   private Future<Void> openPython(Endpoint at) {
@@ -112,10 +109,9 @@ final class Listeners {
         .setMd5(settings.flag(Setting.PYTHON_MD5)).setTemplates(templates)
         .setMessageBytes(settings.count(Setting.PYTHON_MESSAGE))
         .setConnections(settings.count(Setting.PYTHON_CONNECTIONS)).setGraceMs(settings.whole(Setting.PYTHON_GRACE));
-    return PythonEntrance.start(host, settings.formerLimits().applyTo(options)).<Void>map(opened -> {
-      python = opened;
-      return null;
-    }).recover(failure -> leftOut(Setting.PYTHON, at, failure));
+    return PythonEntrance.start(host, settings.formerLimits().applyTo(options))
+        .andThen(opened -> python = opened.result())
+        .<Void>mapEmpty().recover(failure -> leftOut(Setting.PYTHON, at, failure));
   }
 
   /** The host starts without an entrance that nobody asked for, for example because another host has its address. */

@@ -6,12 +6,11 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.records.StoredRecords;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -85,24 +84,8 @@ public final class Nested {
   private <T> T as(Class<T> declaration, Type... valueTypes) {
     TypeModel model = MODELS.computeIfAbsent(List.of(declaration, List.of(valueTypes)),
         key -> TypeModel.of(declaration, valueTypes));
-    InvocationHandler handler = (proxy, method, arguments) -> call(model, proxy, method, arguments);
-    return declaration.cast(
-        Proxy.newProxyInstance(declaration.getClassLoader(), new Class<?>[] {declaration}, handler));
-  }
-
-  private Object call(TypeModel model, Object proxy, Method method, Object[] arguments) throws Throwable {
-    OperationModel operation = model.operation(method);
-    if (operation != null) {
-      return call(model, operation, arguments);
-    }
-    if (method.isDefault()) {
-      return InvocationHandler.invokeDefault(proxy, method, arguments);
-    }
-    return switch (method.getName()) {
-      case "equals" -> proxy == arguments[0];
-      case "hashCode" -> System.identityHashCode(proxy);
-      default -> model.name() + " at " + path;
-    };
+    return declaration.cast(TypedProxies.withObjects(model, () -> model.name() + " at " + path,
+        (operation, arguments) -> call(model, operation, arguments)));
   }
 
   private Future<Object> call(TypeModel model, OperationModel operation, Object[] arguments) {

@@ -3,6 +3,7 @@ package io.holdfast.wire;
 import io.holdfast.system.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Base64;
 import javax.crypto.Mac;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -25,6 +26,11 @@ public final class AuthProof {
   private static final byte[] RESUME = "holdfast resume 1".getBytes(StandardCharsets.US_ASCII);
 
   private AuthProof() {
+  }
+
+  /** The form in which a handshake sends its challenge, nonce, proofs and secret. */
+  public static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
   }
 
   /** The client's proof that it has the shared key. */

@@ -1,5 +1,7 @@
 package io.holdfast.wire;
 
+import static io.holdfast.wire.Json.ascii;
+
 import io.holdfast.system.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -127,10 +129,6 @@ public final class ClusterIdentity {
     byte[] whole = der(SEQUENCE, content, algorithm, der(BITS, new byte[1], signer.sign()));
     return (X509Certificate) CertificateFactory.getInstance("X.509")
         .generateCertificate(new ByteArrayInputStream(whole));
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
   }
 
   private static byte[] der(int tag, byte[]... parts) {

@@ -13,8 +13,8 @@ public final class Json {
   private Json() {
   }
 
-  /** Converts ASCII JSON to bytes. */
-  public static byte[] ascii(String json) {
-    return json.getBytes(StandardCharsets.US_ASCII);
+  /** Converts ASCII text, such as a piece of JSON, to bytes. */
+  public static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
   }
 }

@@ -1,6 +1,9 @@
 package io.holdfast.wire;
 
+import static io.holdfast.wire.Json.ascii;
+
 import io.holdfast.system.Hashes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -50,10 +53,6 @@ public final class MutualChallenge {
     key = keys.get(0);
     this.md5 = md5;
     ours = joined(OUR_DIGEST, nonce);
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(StandardCharsets.US_ASCII);
   }
 
   /** Our challenge. */
@@ -127,8 +126,6 @@ public final class MutualChallenge {
   }
 
   private static byte[] joined(byte[] first, byte[] second) {
-    byte[] both = Arrays.copyOf(first, first.length + second.length);
-    System.arraycopy(second, 0, both, first.length, second.length);
-    return both;
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 }

@@ -7,13 +7,13 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.forms.Canonical;
+import io.holdfast.system.Hashes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RecordEntries;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,16 +38,8 @@ final class CallFingerprint {
 
   /** Hashes the UTF-8 of a text. It makes no garbage if that is short and in ASCII. */
   private static final class TextDigest {
-    private final MessageDigest digest;
+    private final MessageDigest digest = Hashes.digest("SHA-256");
     private final byte[] buffer = new byte[512];
-
-    TextDigest() {
-      try {
-        digest = MessageDigest.getInstance("SHA-256");
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every JDK has SHA-256", e);
-      }
-    }
 
     /** Puts the first bytes of the hash into the target, and empties the text. */
     void take(StringBuilder text, byte[] target, int at, int count) {

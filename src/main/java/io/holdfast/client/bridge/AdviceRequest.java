@@ -75,8 +75,8 @@ final class AdviceRequest implements FrameDecoder.Sink {
       cancel();
     } else if (challenge == null) {
       challenge = Welcome.bytes(body, "challenge");
-      write(DictValue.of("op", "advise", "nonce", CallFrames.base64(nonce),
-          "proof", CallFrames.base64(AuthProof.client(key, challenge, nonce)), "user", address.user().orElse(null),
+      write(DictValue.of("op", "advise", "nonce", AuthProof.base64(nonce),
+          "proof", AuthProof.base64(AuthProof.client(key, challenge, nonce)), "user", address.user().orElse(null),
           "node", node, "leader", missesLeader ? false : null));
     } else {
       advice.tryComplete(Value.of(true).equals(body.get("move"))

@@ -1,20 +1,18 @@
 package io.holdfast.client.bridge;
 
 import io.holdfast.model.CallData;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.value.DictValue;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameOutput;
 import io.holdfast.wire.Json;
-import java.security.SecureRandom;
-import java.util.Base64;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What a client writes to a bridge. */
 @ApiStatus.Internal
 public final class CallFrames {
   static final String AUTH = "holdfast.auth";
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final String OBJECT = "holdfast.object.";
   private static final String OBJECTS = "holdfast.objects";
   private static final String CANCEL = "holdfast.cancel";
@@ -60,12 +58,6 @@ public final class CallFrames {
   }
 
   public static byte[] nonce() {
-    byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
-    RANDOM.nextBytes(nonce);
-    return nonce;
-  }
-
-  public static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
+    return RandomBytes.of(AuthProof.CHALLENGE_BYTES);
   }
 }

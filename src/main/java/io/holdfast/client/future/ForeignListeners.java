@@ -1,5 +1,6 @@
 package io.holdfast.client.future;
 
+import io.holdfast.system.PerClass;
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,15 +29,12 @@ public final class ForeignListeners {
   private static final int MOST_STEPS = 256;
   private static final Field LISTENER = listenerField(); // null if Vert.x does not show it
   /** What a lambda of the Futures themselves has captured. The last field is where it passes the result. */
-  private static final ClassValue<Field[]> CAPTURED = new ClassValue<>() {
-    @Override
-    protected Field[] computeValue(Class<?> type) {
-      Class<?> host = type.getNestHost();
-      boolean isKnown = type.isHidden() && (host == Future.class || FutureBase.class.isAssignableFrom(host));
-      return !isKnown ? new Field[0]
-          : Arrays.stream(type.getDeclaredFields()).filter(Field::trySetAccessible).toArray(Field[]::new);
-    }
-  };
+  private static final ClassValue<Field[]> CAPTURED = new PerClass<>(type -> {
+    Class<?> host = type.getNestHost();
+    boolean isKnown = type.isHidden() && (host == Future.class || FutureBase.class.isAssignableFrom(host));
+    return !isKnown ? new Field[0]
+        : Arrays.stream(type.getDeclaredFields()).filter(Field::trySetAccessible).toArray(Field[]::new);
+  });
 
   private final boolean hasWaited;
   private final Runnable warn;

@@ -4,6 +4,7 @@ import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -22,12 +23,7 @@ import org.slf4j.LoggerFactory;
 final class LocalListener {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.client.LocalListener");
   /** The interfaces as which a class has been passed. */
-  private static final ClassValue<Set<Class<?>>> CHECKED = new ClassValue<>() {
-    @Override
-    protected Set<Class<?>> computeValue(Class<?> listener) {
-      return ConcurrentHashMap.newKeySet(1);
-    }
-  };
+  private static final ClassValue<Set<Class<?>>> CHECKED = new PerClass<>(listener -> ConcurrentHashMap.newKeySet(1));
 
   final Key key;
   final long id;

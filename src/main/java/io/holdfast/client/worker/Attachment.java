@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Wait;
 import io.holdfast.system.Backoff;
+import io.holdfast.system.RandomBytes;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.types.pool.TaskAnswer;
 import io.holdfast.types.pool.WorkerTask;
@@ -19,7 +20,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,6 @@ final class Attachment {
   private final String name;
   private final Offer offer;
   private final ScheduledExecutorService desk;
-  private final SecureRandom random;
   private final Promise<Void> finishing = Promise.promise();
   private final Promise<Void> finished = Promise.promise();
 
@@ -58,14 +57,12 @@ final class Attachment {
   private record Stay(String id, SharedPool<Value> pool, SharedPool<Value> idle) {
   }
 
-  Attachment(SharedObjects client, String poolName, String name, Offer offer, ScheduledExecutorService desk,
-      SecureRandom random) {
+  Attachment(SharedObjects client, String poolName, String name, Offer offer, ScheduledExecutorService desk) {
     this.client = client;
     this.poolName = poolName;
     this.name = name;
     this.offer = offer;
     this.desk = desk;
-    this.random = random;
   }
 
   // ---------------------------------------------------------------- being attached
@@ -92,8 +89,7 @@ final class Attachment {
   }
 
   private Future<Stay> attach(SharedPool<Value> pool) {
-    byte[] secret = new byte[ID_BYTES];
-    random.nextBytes(secret);
+    byte[] secret = RandomBytes.of(ID_BYTES);
     Stay next = new Stay(HexFormat.of().formatHex(secret), pool, client.cancelledBy(pool, finishing.future()));
     return pool.attach(next.id, name, offer.functions(), offer.classes(), false).map(number -> next);
   }

@@ -8,7 +8,6 @@ import io.holdfast.types.pool.SharedPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.Serializable;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +44,6 @@ import java.util.function.Supplier;
  * <p>Thread-safe. The worker has a session of its own: closing the client does not end it, {@link #close} does.
  */
 public final class Workers {
-  private static final SecureRandom RANDOM = new SecureRandom();
   /** The session ends with its connection, so that callers learn at once that a worker is lost. */
   private static final long LEASE_MS = 0;
 
@@ -185,7 +183,7 @@ public final class Workers {
     Promise<Void> offered = Promise.promise();
     client.onFailure(offered::fail).onSuccess(objects -> {
       Attachment attachment = new Attachment(objects, pool, name + "@java-" + ProcessHandle.current().pid(), offer,
-          desk, RANDOM);
+          desk);
       synchronized (this) {
         if (closed != null) {
           offered.fail(new Unavailable("these workers are closed; attach others"));

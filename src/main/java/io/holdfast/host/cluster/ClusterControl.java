@@ -1,5 +1,7 @@
 package io.holdfast.host.cluster;
 
+import static io.holdfast.host.cluster.Placement.quorum;
+
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -140,7 +142,7 @@ public final class ClusterControl {
     Map<String, String> problems = problems();
     boolean available = owner().isPresent();
     List<ClusterHost> well = hosts.stream().filter(host -> !problems.containsKey(host.id())).toList();
-    int spare = available ? Math.max(0, present(well) - majority(voters(hosts))) : 0;
+    int spare = available ? Math.max(0, present(well) - quorum(voters(hosts))) : 0;
     return new ClusterStatus(hosts, available, spare, summary(hosts, available, spare, problems));
   }
 
@@ -255,10 +257,6 @@ public final class ClusterControl {
     return (int) hosts.stream().filter(host -> host.voter() && host.present()).count();
   }
 
-  private static int majority(int voters) {
-    return voters / 2 + 1;
-  }
-
   /** Package-private for its test. */
   static String summary(List<ClusterHost> hosts, boolean available, int spare, Map<String, String> problems) {
     int voters = voters(hosts);
@@ -266,8 +264,8 @@ public final class ClusterControl {
     String there = present + " of " + voters + " hosts that vote " + (present == 1 ? "is" : "are") + " there";
     if (voters == 0) {
       return available ? WITHOUT_LOG : "The cluster has not begun: it waits for more hosts.";
-    } else if (present < majority(voters)) {
-      return "No majority: " + there + ", and " + majority(voters) + " are needed. Calls wait or fail until another "
+    } else if (present < quorum(voters)) {
+      return "No majority: " + there + ", and " + quorum(voters) + " are needed. Calls wait or fail until another "
           + "one is back: start the missing hosts, or check the network. " + Survival.RESCUE;
     } else if (!available) {
       return "There is no leader now, although " + there + ". Try again in a moment.";
@@ -282,7 +280,7 @@ public final class ClusterControl {
       return survives + ".";
     }
     if (present < voters) {
-      return survives + ": " + there + ", and " + majority(voters)
+      return survives + ": " + there + ", and " + quorum(voters)
           + " are needed. Start the missing host, or remove it and add another.";
     }
     return "The cluster does not survive the loss of a host that votes: that takes three, and it has " + voters + ". "
@@ -343,7 +341,7 @@ public final class ClusterControl {
           + "another host first, or stop this one");
     } else if (host.owner()) {
       throw new BadArguments(shown(host) + " is the leader; hand over first with 'holdfast cluster move'");
-    } else if (leftPresent < majority(left)) {
+    } else if (leftPresent < quorum(left)) {
       throw new BadArguments("without " + shown(host) + ", only " + leftPresent + " of " + left + " hosts that vote "
           + "would be there, and calls would fail. First remove or start the hosts that are away: "
           + String.join(", ", hosts.stream().filter(other -> other.voter() && !other.present())

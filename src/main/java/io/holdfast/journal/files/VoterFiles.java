@@ -111,8 +111,8 @@ public final class VoterFiles {
             .map(name -> RaftPeer.newBuilder().setId(name).build().getRaftPeerProto()).toList())).build();
     DurableFiles.createDirectories(vote.getParent());
     writeVote(at.getTerm());
-    write(vote.resolveSibling(SegmentFile.openName(at.getIndex())), SegmentFile.withOnly(first));
-    write(voters, first.toByteArray());
+    JournalFile.writeWhole(vote.resolveSibling(SegmentFile.openName(at.getIndex())), SegmentFile.withOnly(first));
+    JournalFile.writeWhole(voters, first.toByteArray());
     return at;
   }
 
@@ -139,7 +139,7 @@ public final class VoterFiles {
   }
 
   private void writeVote(long term) throws IOException {
-    write(vote, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.UTF_8));
+    JournalFile.writeWhole(vote, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.UTF_8));
   }
 
   public void repair() throws IOException {
@@ -193,7 +193,7 @@ public final class VoterFiles {
           + "restore the file from a backup, or remove this host from the cluster and add it again with an empty data "
           + "directory");
     }
-    write(voters, latest.toByteArray());
+    JournalFile.writeWhole(voters, latest.toByteArray());
     log.warn("{} had lost its contents, because the disk was full; they were taken from the log", voters);
   }
 
@@ -218,9 +218,5 @@ public final class VoterFiles {
       }
     }
     return null;
-  }
-
-  private static void write(Path file, byte[] contents) throws IOException {
-    DurableFiles.replace(file, draft -> Files.write(draft, contents));
   }
 }

@@ -17,11 +17,9 @@ import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.model.binding.ErrorConversion;
 import io.holdfast.model.call.Author;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.MalformedValue;
-import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -235,24 +233,8 @@ public final class RecordCodec {
   private static void failure(RecordOutput out, HoldfastException failure) {
     out.octet(FAILURE).number(failure.code().number()).text(failure.getMessage() == null ? "" : failure.getMessage());
     if (failure instanceof Failed failed) {
-      out.text(failed.type()).value(arguments(failed)).text(failed.remoteStack());
+      out.text(failed.type()).value(ErrorConversion.argumentsOf(failed)).text(failed.remoteStack());
     }
-  }
-
-  /** An argument that is not a value is stored as text, because the failure itself must be stored. */
-  public static Value arguments(Failed failed) {
-    List<Value> values = new ArrayList<>();
-    for (Object argument : failed.arguments()) {
-      Value value;
-      try {
-        value = Value.from(argument);
-        ValueJson.toBytes(value);
-      } catch (IllegalArgumentException | MalformedValue e) {
-        value = Value.of(String.valueOf(argument));
-      }
-      values.add(value);
-    }
-    return Value.list(values);
   }
 
   // ---------------------------------------------------------------- reading

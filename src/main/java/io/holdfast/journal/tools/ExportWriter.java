@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.format.JournalRecord;
-import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
 import io.holdfast.journal.tools.ExportLine.DropLine;
 import io.holdfast.journal.tools.ExportLine.EndLine;
@@ -17,6 +16,7 @@ import io.holdfast.journal.tools.ExportLine.ProgressLine;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
+import io.holdfast.model.binding.ErrorConversion;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.io.BufferedOutputStream;
@@ -133,7 +133,7 @@ public final class ExportWriter {
       fields.addAll(List.of("removed", answer.removed().facts().stream().map(ValueJson::fromBytes).toList()));
     }
     if (answer.failure() instanceof Failed failed) {
-      fields.addAll(List.of("class", failed.type(), "arguments", RecordCodec.arguments(failed), "stack",
+      fields.addAll(List.of("class", failed.type(), "arguments", ErrorConversion.argumentsOf(failed), "stack",
           failed.remoteStack()));
     }
     return fields;

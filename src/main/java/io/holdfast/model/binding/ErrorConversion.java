@@ -30,7 +30,7 @@ public final class ErrorConversion {
   private ErrorConversion() {
   }
 
-  /** The arguments as a list of values. One without a JSON form becomes text, because the error itself must arrive. */
+  /** The arguments as a list. One without a JSON form becomes text: the error itself must arrive, or be stored. */
   public static Value argumentsOf(Failed failed) {
     List<Value> values = new ArrayList<>();
     for (Object argument : failed.arguments()) {

@@ -40,15 +40,8 @@ public final class SealedConversion implements Conversion {
 
   /** Whether it permits records only. An interface with {@code @JsonTypeInfo} is left to Jackson. */
   public static boolean isOne(Class<?> type) {
-    if (!type.isSealed() || type.isAnnotationPresent(JsonTypeInfo.class)) {
-      return false;
-    }
-    for (Class<?> permitted : type.getPermittedSubclasses()) {
-      if (!permitted.isRecord() && !isOne(permitted)) {
-        return false;
-      }
-    }
-    return true;
+    return type.isSealed() && !type.isAnnotationPresent(JsonTypeInfo.class)
+        && Arrays.stream(type.getPermittedSubclasses()).allMatch(each -> each.isRecord() || isOne(each));
   }
 
   /** Returns true for a sealed class or interface of Kotlin, unless annotations decide its form. */

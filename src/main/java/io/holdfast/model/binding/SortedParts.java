@@ -206,11 +206,16 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
   }
 
   public static Comparator<?> comparatorOf(Object items) {
-    Comparator<?> order = items instanceof SortedSet<?> set ? set.comparator()
+    Comparator<?> order = orderOf(items);
+    return order == Comparator.naturalOrder() ? null : order;
+  }
+
+  /** The comparator that a container was given. Null if it has none, and for any other object. */
+  public static Comparator<?> orderOf(Object items) {
+    return items instanceof SortedSet<?> set ? set.comparator()
         : items instanceof SortedMap<?, ?> map ? map.comparator()
         : items instanceof PriorityQueue<?> queue ? queue.comparator()
         : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
-    return order == Comparator.naturalOrder() ? null : order;
   }
 
   private static final class ComparedMap<K, V> extends AbstractMap<K, V> {

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Makes proxies of a type's interface that hand each operation to a function. */
@@ -32,11 +33,12 @@ public final class TypedProxies {
 
   /** The same without conversions. */
   public static Object withObjects(TypeModel model, BiFunction<OperationModel, Object[], Object> calls) {
-    return withObjects(model, "a proxy of a ", calls);
+    return withObjects(model, () -> "a proxy of a " + model.name(), calls);
   }
 
-  /** @param what the words before the type's name in the proxy's {@code toString} */
-  public static Object withObjects(TypeModel model, String what, BiFunction<OperationModel, Object[], Object> calls) {
+  /** @param text what the proxy's {@code toString} returns */
+  public static Object withObjects(TypeModel model, Supplier<String> text,
+      BiFunction<OperationModel, Object[], Object> calls) {
     Class<?> type = model.declaration();
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
       OperationModel operation = model.operation(method);
@@ -48,7 +50,7 @@ public final class TypedProxies {
       return switch (method.getName()) {
         case "equals" -> proxy == arguments[0];
         case "hashCode" -> System.identityHashCode(proxy);
-        default -> what + model.name();
+        default -> text.get();
       };
     });
   }

@@ -4,6 +4,7 @@ import static io.holdfast.model.fields.FieldWriter.itemType;
 import static io.holdfast.model.fields.FieldWriter.keyType;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.fields.FieldLayout.Given;
 import io.holdfast.model.fields.FieldLayout.Items;
 import io.holdfast.model.fields.FieldLayout.Scalar;
@@ -118,7 +119,7 @@ final class ConstructorParts {
   boolean suppliesRule(Object owner, ObjectLayout layout, Slot slot, Object value) {
     FieldLayout own = layouts.of(value.getClass());
     boolean isAnonymous = own instanceof ObjectLayout sub && sub.base != null && sub.isAnonymous;
-    Object order = JdkContainers.comparatorOf(value);
+    Object order = SortedParts.orderOf(value);
     if (!isAnonymous && (order == null || !(own instanceof Items)) || owner instanceof Record
         || progress.get(value) != Progress.NONE) {
       return false;
@@ -132,7 +133,7 @@ final class ConstructorParts {
     Object sample = constructors.sample(layout, owner);
     Object its = sample == null ? null : slot.get(sample);
     return its != null && its.getClass() == value.getClass()
-        && (order == null || isOfConstructor(order, owner, JdkContainers.comparatorOf(its), sample));
+        && (order == null || isOfConstructor(order, owner, SortedParts.orderOf(its), sample));
   }
 
   private boolean isOfConstructor(Object function, Object owner, Object ofSample, Object sample) {

@@ -1,5 +1,6 @@
 package io.holdfast.model.fields;
 
+import io.holdfast.model.binding.SortedParts;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +60,7 @@ final class EqualKeys {
       keys.add(items.get(i));
       distinct.add(items.get(i));
     }
-    boolean canChange = JdkContainers.comparatorOf(container) != null
+    boolean canChange = SortedParts.orderOf(container) != null
         || keys.stream().anyMatch(key -> key != null && JdkScalars.of(key.getClass()) == null);
     if (!canChange || distinct.size() < keys.size() && !(container instanceof PriorityQueue)
         || distinct.contains(null)) {

@@ -1,5 +1,6 @@
 package io.holdfast.model.fields;
 
+import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.fields.FieldLayout.Given;
 import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
@@ -155,8 +156,8 @@ final class FactoryObjects {
       }
     }
     Items items = layout instanceof ObjectLayout fields ? fields.base : layout instanceof Items own ? own : null;
-    if (items != null && JdkContainers.comparatorOf(object) != null) {
-      unstored.accept(new Visit(JdkContainers.comparatorOf(object), path + "comparator()", null, "", 0));
+    if (items != null && SortedParts.orderOf(object) != null) {
+      unstored.accept(new Visit(SortedParts.orderOf(object), path + "comparator()", null, "", 0));
     }
     if (layout instanceof Items && object instanceof Map<?, ?> map) {
       map.forEach((key, item) -> stored.accept(new Visit(item, visit.path + "[" + keyText(key) + "]", null, "", 0)));

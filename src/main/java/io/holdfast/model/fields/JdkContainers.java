@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Properties;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -132,14 +130,6 @@ final class JdkContainers {
   }
 
   // ---------------------------------------------------------------- what they have besides their items
-
-  /** Returns null for the natural order, and for any other object. */
-  static Comparator<?> comparatorOf(Object items) {
-    return items instanceof SortedSet<?> set ? set.comparator()
-        : items instanceof SortedMap<?, ?> map ? map.comparator()
-        : items instanceof PriorityQueue<?> queue ? queue.comparator()
-        : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
-  }
 
   private static Integer capacity(BlockingQueue<?> queue) {
     int most = queue.remainingCapacity() + queue.size();
