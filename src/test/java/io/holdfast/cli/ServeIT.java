@@ -241,7 +241,10 @@ class ServeIT {
   private static void connectUntilRefused(Endpoint at, CountDownLatch connecting) {
     try {
       while (true) {
-        new Socket(at.host(), at.port()).close();
+        try (Socket socket = new Socket(at.host(), at.port())) {
+          socket.shutdownOutput();
+          socket.getInputStream().readAllBytes(); // or a slow host would reach its limit of connections
+        }
         connecting.countDown();
       }
     } catch (IOException refused) {
