@@ -99,6 +99,7 @@ public final class HostOptions {
     checksUsers = other.checksUsers;
     stuck = other.stuck;
     anonymousIdleMs = other.anonymousIdleMs;
+    hasChosenJournal = other.hasChosenJournal;
     callsOnly = other.callsOnly;
   }
 

@@ -162,8 +162,7 @@ final class HostParts implements LocalParts {
     quotaExchange = new QuotaExchange(objects, directory);
     windDown = new WindDown(objects, clock, stopTime);
     standIns = new StandIns(objects, directory, platform::newId, clock);
-    recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, this,
-        options.isCallsOnly(), options.hasChosenJournal());
+    recipeObjects = new RecipeObjects(types.recipes(), standing, objects, directory, clock, this);
   }
 
   private void joinExtension() {
@@ -311,5 +310,15 @@ final class HostParts implements LocalParts {
   @Override
   public String newId() {
     return platform.newId();
+  }
+
+  @Override
+  public boolean hasChosenMemory() {
+    return options.hasChosenJournal();
+  }
+
+  @Override
+  public boolean isCallsOnly() {
+    return options.isCallsOnly();
   }
 }

@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.link.BusTransport;
+import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.server.HostVerticle;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.value.Value;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -142,5 +145,21 @@ class ConnectFirstTest {
     await(SharedObjects.connect(there), "a producer").queue("jobs", String.class).put("bake", Wait.forever());
     assertThat(await(job, "the job")).isEqualTo("bake");
     assertThat(objects.session()).isEqualTo(session);
+  }
+
+  /** The options of the later host replace those of the client's, which only passes calls on. */
+  @Test
+  void aNodeThatBeganAsAClientTakesDurableObjectsAndKnowsThatItHasChosenMemory() throws IOException {
+    Future<SharedObjects> connecting = SharedObjects.connect(here);
+    await(start(Start.HOST_VERTICLE, there), "the other host");
+    await(connecting, "the client");
+    await(start(Start.HOST_VERTICLE, here), "this host");
+
+    try (LogLines logged = new LogLines(RecipeObjects.class)) {
+      await(here.deployVerticle(SharedVerticle.durable("visits", DeployedFromVerticleTest.Visits.class,
+          DeployedFromVerticleTest.Visits::new)), "the deployment");
+      assertThat(logged.messages()).noneMatch(line -> line.contains("is not durable"));
+    }
+    assertThat(await(connecting.result().call("visits", "count"), "a call")).isEqualTo(Value.of(1));
   }
 }

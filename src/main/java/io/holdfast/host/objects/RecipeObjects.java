@@ -51,14 +51,12 @@ public final class RecipeObjects implements Recipes.Runner {
   private final Scheduler clock;
   private final HostSide host;
   private final boolean isDurable;
-  private final boolean isCallsOnly;
-  private final boolean hasChosenMemory; // the program has said that it wants no journal
   private final Map<String, Long> expectedUntilMs = new ConcurrentHashMap<>();
   private final Set<String> withdrawn = ConcurrentHashMap.newKeySet(); // in this node's memory, without a recipe
   private volatile boolean isOpen;
   private volatile boolean isLeaving;
 
-  /** The parts of the host that are made after this one. */
+  /** The parts of the host that are made after this one, and the options that change when a client becomes a host. */
   public interface HostSide {
     Routes router();
 
@@ -67,18 +65,21 @@ public final class RecipeObjects implements Recipes.Runner {
     OnDemandObjects extension();
 
     Moves moves();
+
+    /** Whether the program has said that it wants no journal. */
+    boolean hasChosenMemory();
+
+    boolean isCallsOnly();
   }
 
   public RecipeObjects(Recipes recipes, StandingObjects standing, LocalObjects objects, Directory directory,
-      Scheduler clock, HostSide host, boolean isCallsOnly, boolean hasChosenMemory) {
+      Scheduler clock, HostSide host) {
     this.recipes = recipes;
     this.standing = standing;
     this.objects = objects;
     this.directory = directory;
     this.clock = clock;
     this.host = host;
-    this.isCallsOnly = isCallsOnly;
-    this.hasChosenMemory = hasChosenMemory;
     isDurable = objects.services().journal().durable();
   }
 
@@ -102,13 +103,13 @@ public final class RecipeObjects implements Recipes.Runner {
       return Future.succeededFuture();
     } else if (!canRun()) {
       return Future.failedFuture(new BadArguments("'" + name + "' can never run on this node, which "
-          + (isCallsOnly ? "only calls objects; start its host without callsOnly()"
+          + (host.isCallsOnly() ? "only calls objects; start its host without callsOnly()"
               : "has no journal, and so never leads its cluster; give it a data directory")
           + ", or deploy the object only on the other nodes"));
     } else if (host.extension().reserves(name)) {
       return Future.failedFuture(OnDemandNames.refusalOfReserved(name));
     }
-    if (recipe.recipe.hasState() && !isDurable && !hasChosenMemory) {
+    if (recipe.recipe.hasState() && !isDurable && !host.hasChosenMemory()) {
       log.warn("'{}' is not durable, because this host has no journal: its state is lost with the host. To keep it, "
           + "deploy a HostVerticle (see docs/verticles.md). If memory is what you want, say so with the setting "
           + "inMemory, or with HostOptions.setJournal(new MemoryJournal())", name);
@@ -127,7 +128,7 @@ public final class RecipeObjects implements Recipes.Runner {
   }
 
   private boolean canRun() {
-    return !isCallsOnly && (isDurable || directory.isAlone() || directory.spreadsObjects());
+    return !host.isCallsOnly() && (isDurable || directory.isAlone() || directory.spreadsObjects());
   }
 
   /** A factory or a first state that fails, fails the deployment. A stored state that does not fit stops the calls. */
