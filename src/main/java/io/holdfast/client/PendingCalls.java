@@ -261,7 +261,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     if (answered == null || failure instanceof Unavailable && isSentAgain(answered)) {
       return;
     }
-    forget(answered);
+    boolean othersWait = forget(answered);
     path.proved(answered.sentMs);
     Call call = answered.call;
     if (failure != null) {
@@ -277,7 +277,9 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
       }
       call.succeed(result);
     }
-    places.sendWaiting();
+    if (othersWait) {
+      places.sendWaiting();
+    }
   }
 
   /** After a change of the owner, hosts may refuse a call for a moment that has run before: it is sent again later. */
@@ -363,8 +365,9 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     waiting.call.fail(failure);
   }
 
-  private void forget(PendingCall waiting) {
+  /** Returns whether other calls wait for a place. */
+  private boolean forget(PendingCall waiting) {
     pending.remove(waiting.number);
-    places.remove(waiting);
+    return places.remove(waiting);
   }
 }
