@@ -13,7 +13,6 @@ import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.StandingObjects;
 import io.holdfast.host.routing.Router;
 import io.holdfast.host.session.Connections;
-import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Names;
 import io.holdfast.model.StateForm;
@@ -98,12 +97,6 @@ abstract sealed class HostInternals permits Host {
   @ApiStatus.Internal
   public Connections sessions() {
     return parts.sessions;
-  }
-
-  /** What the objects of this node know of sessions. */
-  @ApiStatus.Internal
-  public Ledgers ledgers() {
-    return parts.ledgers;
   }
 
   /** The memory for large frames, which all entrances share. */

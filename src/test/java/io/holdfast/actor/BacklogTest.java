@@ -9,7 +9,6 @@ import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.rate.RateRule;
-import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.StoredCallSearch;
@@ -322,7 +321,7 @@ class BacklogTest {
     life.table.file.verify(bytes -> { });
     assertThat(life.table.file.isLost()).isTrue();
 
-    ActorFileRepair.rebuild(life.table, log::forEach);
+    life.table.rebuildFiles(log::forEach);
     outage = null;
     pass(3);
 

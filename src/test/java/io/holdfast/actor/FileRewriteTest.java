@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.cli.MarkedData;
@@ -127,7 +126,7 @@ class FileRewriteTest {
 
   /** Holds the rewrite twice: for changes that its replay sees, and for a step that it does not see. */
   private void rewriteAround(Step step) {
-    ActorFileRepair.rewrite(life.table, replay -> {
+    life.table.rewriteFiles(replay -> {
       onAnotherThread(this::changeSome);
       log.forEach(replay);
       onAnotherThread(step);

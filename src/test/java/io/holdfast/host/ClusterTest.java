@@ -433,8 +433,8 @@ class ClusterTest {
       second.router().call(get);
       untilWaiting(queue, 1);
       second.sessions().detach(session, ATTACHED);
-      until("the host of the object has heard of it", Duration.ofSeconds(15), () -> home.ledgers().own()
-          .isAway(session.id()) || home.ledgers().of(0).filter(ledger -> ledger.isAway(session.id())).isPresent());
+      until("the host of the object has heard of it", Duration.ofSeconds(15), () -> home.parts.ledgers.own()
+          .isAway(session.id()) || home.parts.ledgers.of(0).filter(ledger -> ledger.isAway(session.id())).isPresent());
       await(TestCall.call(first, queue, "put", "item"), "put");
       assertThat(await(TestCall.call(first, queue, "size"), "the item stays")).isEqualTo(Value.of(1));
       Session resumed = await(caller.sessions().resume(session.id(), session.secret(), ATTACHED), "resume elsewhere");

@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.Partitions;
+import io.holdfast.host.session.Ledgers;
 
 /** Gives tests in other packages the parts of a host. */
 public final class HostInside {
@@ -10,6 +11,10 @@ public final class HostInside {
 
   public static Partitions partitions(Host host) {
     return host.parts.partitions;
+  }
+
+  public static Ledgers ledgers(Host host) {
+    return host.parts.ledgers;
   }
 
   public static OnDemandObjects extension(Host host) {

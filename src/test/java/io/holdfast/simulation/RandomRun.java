@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.run.ActorShard;
 import io.holdfast.actor.store.ActorData;
+import io.holdfast.host.HostInside;
 import io.holdfast.host.session.Session;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -217,7 +218,7 @@ final class RandomRun {
   /** Otherwise its lease runs, and its session will end under it. */
   private boolean isKnownToBeThere(SimulatedClient client) {
     SimulatedLog elected = cluster.consensus.leader();
-    return elected != null && client.isConnected() && elected.host.host().ledgers().of(0).stream()
+    return elected != null && client.isConnected() && HostInside.ledgers(elected.host.host()).of(0).stream()
         .flatMap(first -> first.all()).anyMatch(session -> session.id().equals(client.session())
             && session.state().equals(new Session.AtNode(client.host().nodeId)));
   }

@@ -12,7 +12,6 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Rebuilds the {@link ActorFile} of a running table from the journal, after damage or for an erasure. All methods
@@ -21,22 +20,21 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>An actor or an entry that changes meanwhile is either still in the heap, which takes precedence over the file, or
  * in a flush that the new file repeats. For everything else, the journal has what the old file had.
  */
-@ApiStatus.Internal
-public final class ActorFileRepair {
+final class ActorFileRepair {
   private static final long LONGEST_TURN_SECONDS = 30;
 
   private ActorFileRepair() {
   }
 
   /** Rebuilds a damaged file. Flushes to it could fail, so they wait, and the actors run as with a slow disk. */
-  public static void rebuild(ActorTable table, Replica.StoredRecords journal) {
+  static void rebuild(ActorTable table, Replica.StoredRecords journal) {
     if (table.file.isLost()) {
       table.file.whileUnchanged(() -> replace(table, journal));
     }
   }
 
   /** Also rebuilds an intact file, whose free blocks and outdated actors have removed data. Its flushes continue. */
-  public static void rewrite(ActorTable table, Replica.StoredRecords journal) {
+  static void rewrite(ActorTable table, Replica.StoredRecords journal) {
     table.indexes.whenCurrent(all -> true, Future::succeededFuture); // the heap, too, drops the rows of removed states
     if (table.file.isLost()) {
       rebuild(table, journal);

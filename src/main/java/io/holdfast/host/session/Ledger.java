@@ -53,8 +53,25 @@ public final class Ledger implements SessionLedger {
   static final int MEMORY = -1;
   private static final long LOOK_AT_DISK_MS = 100;
 
+  /** What a ledger needs of the others of its node. */
+  interface Node {
+    /** The session in the ledger of the node, and in that of partition 0 if that is here. */
+    List<Session> copies(String id);
+
+    /** Asks partition 0 about these sessions, and gives the ledger the answers. */
+    Future<?> ask(Ledger ledger, List<String> ids);
+
+    /** See {@link SessionLedger#endEverywhere}. */
+    Future<Long> endEverywhere(String id, long floor);
+
+    /** @param inPartition null unless a partition asks that has the session */
+    Client client(String id, Session inPartition);
+
+    void ended(Session session);
+  }
+
   private final int partition;
-  private final Ledgers node;
+  private final Node node;
   private final Messenger messenger;
   private final Scheduler clock;
   private final IdBatches questions;
@@ -68,7 +85,7 @@ public final class Ledger implements SessionLedger {
   private volatile boolean isOpen;
   private volatile int ending;
 
-  Ledger(int partition, Ledgers node, Messenger messenger, Scheduler clock) {
+  Ledger(int partition, Node node, Messenger messenger, Scheduler clock) {
     this.partition = partition;
     this.node = node;
     this.messenger = messenger;

@@ -9,7 +9,6 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.call.Sender;
-import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.session.SessionLedger.Client;
 import io.holdfast.system.LruMap;
 import io.vertx.core.Future;
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * stores the end before it answers, and so acknowledges no later call.
  */
 @ApiStatus.Internal
-public final class Ledgers {
+public final class Ledgers implements Ledger.Node {
   /** How often objects are told which stored answers clients have received. */
   public static final long SWEEP_EVERY_MS = 1_000;
   private static final Logger logger = LoggerFactory.getLogger(Ledgers.class);
@@ -223,7 +222,8 @@ public final class Ledgers {
   }
 
   /** The session in this node's own ledger, and in that of partition 0 if that is here. */
-  List<Session> copies(String id) {
+  @Override
+  public List<Session> copies(String id) {
     Ledger first = led.get(0);
     return Stream.of(own.find(id), first == null ? null : first.find(id)).filter(Objects::nonNull).toList();
   }
@@ -335,25 +335,23 @@ public final class Ledgers {
     });
   }
 
-  /** Asks partition 0 about these sessions, and gives the ledger the answers. */
-  Future<?> ask(Ledger ledger, List<String> ids) {
+  @Override
+  public Future<?> ask(Ledger ledger, List<String> ids) {
     return ledger == own ? enlist(ids) : check(ledger, ids);
   }
 
-  /** See {@link SessionLedger#endEverywhere}. It fails only when this node stops, as do the objects that wait. */
-  Future<Long> endEverywhere(String id, long floor) {
+  /** It fails only when this node stops, as do the objects that wait. */
+  @Override
+  public Future<Long> endEverywhere(String id, long floor) {
     return Future.future(known -> clock.run(() -> lastFloors.computeIfAbsent(id, first -> Future.all(
         IntStream.range(0, messenger.partitions()).mapToObj(partition -> lastFloorAt(partition, id, floor)).toList())
         .map(all -> Collections.max(all.<Long>list())).onComplete(done -> clock.run(() -> lastFloors.remove(id))))
         .onSuccess(known::complete)));
   }
 
-  /**
-   * A node that only borrows the session does not hear of its calls elsewhere.
-   *
-   * @param inPartition null unless a partition asks that has the session
-   */
-  Client client(String id, Session inPartition) {
+  /** A node that only borrows the session does not hear of its calls elsewhere. */
+  @Override
+  public Client client(String id, Session inPartition) {
     if (!(Sender.of(id) instanceof Sender.Client)) {
       return id == null ? Client.UNKNOWN : new Client("a message of an actor", Optional.empty());
     }
@@ -365,7 +363,8 @@ public final class Ledgers {
         all.stream().filter(any -> hearsAll).map(one -> clock.nowMs() - one.lastCallMs()).min(Long::compare));
   }
 
-  void ended(Session session) {
+  @Override
+  public void ended(Session session) {
     if (!session.client().name().isEmpty()) {
       endedNames.put(session.id(), session.client().name());
     }
