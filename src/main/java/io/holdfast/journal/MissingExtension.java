@@ -8,7 +8,7 @@ public final class MissingExtension extends BadJournal {
   private static final long serialVersionUID = 1;
 
   public MissingExtension() {
-    super("this journal has actors, but the package of actors is missing from this program; nothing was changed. "
+    super("this journal has actors, but the package of actors is missing from this program; no data is lost. "
         + "Start it with the whole holdfast.jar");
   }
 

@@ -43,7 +43,7 @@ public final class CancelSignal {
     underWay.remove(call);
   }
 
-  /** A stream ends with the signal, whatever it waits for. @param stream fails it */
+  /** Takes the function that fails a stream, so that the stream ends with the signal, whatever it waits for. */
   public void add(Consumer<HoldfastException> stream) {
     streams.add(stream);
     if (signal.isComplete()) {

@@ -55,7 +55,7 @@ public interface Extension {
     return Optional.empty();
   }
 
-  /** Returns an empty table for the records of one log. @param mayRepeat as {@link SessionLedger#mayRepeat} */
+  /** Returns an empty table for the records of one log. For the predicate, see {@link SessionLedger#mayRepeat}. */
   default ReplayedTable newTable(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
     return new ReplayedTable() { };

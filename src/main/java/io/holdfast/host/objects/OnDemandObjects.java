@@ -65,7 +65,7 @@ public interface OnDemandObjects {
   default void adopt(TypeSchemas schemas) {
   }
 
-  /** This host leads the partition now. @param schemas those of its log; it adds what it gives the log */
+  /** This host leads the partition now. The schemas are those of its log, and get each one that is appended. */
   void own(int partition, ObjectServices services, ReplayedTable replayed, Map<String, TypeSchemas> schemas);
 
   /** Another host leads. */
@@ -116,7 +116,7 @@ public interface OnDemandObjects {
     return Future.succeededFuture();
   }
 
-  /** Adds the names that its objects refer to. @param byObject thread-safe */
+  /** Adds the names that its objects refer to. The map must be thread-safe. */
   default Future<?> references(Map<String, Set<String>> byObject) {
     return Future.succeededFuture();
   }

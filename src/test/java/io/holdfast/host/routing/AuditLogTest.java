@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.Principal;
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -26,6 +27,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuditLogTest {
   private static final String WHO = "a client with the shared key ";
@@ -77,6 +80,15 @@ class AuditLogTest {
     acts.forEach(act -> done("", act, Value.of("order/42")));
     assertThat(lines()).isEqualTo(acts.stream().map(act -> WHO + "called " + act + " on 'order/42' through bridge")
         .toList());
+  }
+
+  /** The host has these names as texts, because it does not know the package of actors. */
+  @ParameterizedTest
+  @ValueSource(strings = {StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.REVERT, StateCalls.UNDO, StateCalls.HOLD,
+      StateCalls.FREE_KEYS})
+  void anEditThatIsSentToTheActorItselfIsLogged(String operation) {
+    done("order/42", operation);
+    assertThat(lines()).containsExactly(WHO + "called " + operation + " on 'order/42' through bridge");
   }
 
   @Test
