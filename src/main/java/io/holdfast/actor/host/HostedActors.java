@@ -82,7 +82,7 @@ public final class HostedActors implements OnDemandObjects {
   private final LocalObjects objects;
   private final Directory directory;
   private final Scheduler clock;
-  private final PoolHost poolHost;
+  private final PoolHost poolHost = new OfPool();
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final Map<Integer, Journal> logs = new ConcurrentHashMap<>(); // likewise
   private final OfferedActors offered;
@@ -107,7 +107,6 @@ public final class HostedActors implements OnDemandObjects {
     offered = new OfferedActors(classes, schemas, objects, directory, clock, this::route);
     catalog = new ClassCatalog(classes, offered, directory, clock);
     pacer = new ClusterPacer(directory, clock);
-    poolHost = new OfPool();
   }
 
   private void pausesChanged() {

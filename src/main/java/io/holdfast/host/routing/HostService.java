@@ -66,11 +66,10 @@ public final class HostService {
   private void add(Object service, Method method, OperationModel operation) {
     List<?> parameters = Stream.concat(Stream.of(HostCall.class),
         Stream.of(operation.method().getGenericParameterTypes())).toList();
-    ServiceMethod declared = new ServiceMethod(service, method);
     if (!parameters.equals(List.of(method.getGenericParameterTypes()))
         || !List.of(Value.class, OperationModel.resultType(operation.method()))
             .contains(OperationModel.resultType(method))
-        || methods.put(operation.name(), declared) != null) {
+        || methods.put(operation.name(), new ServiceMethod(service, method)) != null) {
       throw new IllegalArgumentException(method + " must match HostOperations, and be declared only once");
     }
   }

@@ -221,7 +221,6 @@ public final class Ledgers implements Ledger.Node {
     maxSessions = most;
   }
 
-  /** The session in this node's own ledger, and in that of partition 0 if that is here. */
   @Override
   public List<Session> copies(String id) {
     Ledger first = led.get(0);

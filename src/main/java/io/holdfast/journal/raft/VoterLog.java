@@ -254,7 +254,13 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     LogEntryProto entry = transaction.getLogEntry();
     read(() -> {
       catchUp();
-      Ownership now = owner;
+      Ownership now;
+      synchronized (this) { // so that a term that is ending has planned its replay
+        now = owner;
+      }
+      if (now == null) { // the term may have ended in this instant, and only a replayed state can take the entry
+        catchUp();
+      }
       RecordQueue.Batch own = now == null ? null : now.stored(entry);
       updateLastAppliedTermIndex(TermIndex.valueOf(entry));
       if (own != null) {
@@ -446,7 +452,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       return RaftLog.INVALID_LOG_INDEX;
     }
     synchronized (replaying) {
-      if (owner == null && !isAhead()) {
+      if (!hasOwned && !isAhead()) { // a term may have ended since it has caught up
         snapshots.write();
       }
     }
