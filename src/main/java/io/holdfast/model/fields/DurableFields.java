@@ -64,6 +64,11 @@ public final class DurableFields {
     }
   }
 
+  /** Sets how many bytes of JSON {@link #changed} accepts, in place of {@link StateModel#MOST_BYTES}. */
+  public void limitTo(int mostBytes) {
+    bytes.limit = mostBytes;
+  }
+
   /**
    * Where a copy may differ, each with the path of a field and a remedy, as in "its field index is transient…". The
    * set grows as states are written and restored.
@@ -158,6 +163,7 @@ public final class DurableFields {
   private static final class Bytes extends OutputStream {
     private byte[] all = new byte[64];
     private int length;
+    private int limit = StateModel.MOST_BYTES;
 
     @Override
     public void write(int octet) {
@@ -166,11 +172,10 @@ public final class DurableFields {
 
     @Override
     public void write(byte[] source, int offset, int count) {
-      if (length + count > StateModel.MOST_BYTES) {
-        throw new UnfitField("has more than " + StateModel.MOST_BYTES + " bytes as JSON, the limit. Each call stores "
-            + "all fields, so keep large data in actors, one for each key (docs/actors.md)", true);
+      if (length + count > limit) {
+        throw new UnfitField("has more than " + limit + " bytes as JSON, the limit", true);
       } else if (length + count > all.length) {
-        all = Arrays.copyOf(all, Math.min(StateModel.MOST_BYTES, 2 * (length + count)));
+        all = Arrays.copyOf(all, Math.min(limit, 2 * (length + count)));
       }
       System.arraycopy(source, offset, all, length, count);
       length += count;

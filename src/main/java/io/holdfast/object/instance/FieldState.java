@@ -96,8 +96,8 @@ final class FieldState extends InstanceState {
   private HoldfastException cannotBeStored(Throwable why) {
     noteCause(why);
     String message = "the state of " + type + " cannot be stored: " + reason(why);
-    return why instanceof UnfitField unfit && unfit.isTooLarge() ? new TooLarge(message)
-        : new Failed("TypeError", message);
+    return why instanceof UnfitField unfit && unfit.isTooLarge() ? new TooLarge(message + ". Each call stores "
+        + "all fields, so keep large data in actors, one for each key (docs/actors.md)") : new Failed("TypeError", message);
   }
 
   /** The message of any other exception might quote the state. */
