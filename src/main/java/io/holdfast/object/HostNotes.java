@@ -23,7 +23,7 @@ public final class HostNotes {
    */
   public static final StringValue IDLE_TTL = new StringValue("$idle_ttl_ms");
   /** The object is a singleton or a durable object. Hosts of earlier versions keep it as one whose class they lack. */
-  private static final StringValue STANDING = new StringValue("$standing");
+  static final StringValue STANDING = new StringValue("$standing");
   public static final DictValue OF_STANDING = new DictValue(Map.of(STANDING, Value.of(true)));
   private static final int PROTOCOL_OF_IDLE_TTL = 3;
 

@@ -75,6 +75,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return new RefValue(live.name, live.type.name(), live.incarnation);
   }
 
+  /** Whether it was made as a singleton or a durable object, and not taken over from a registered class. */
+  protected final boolean isMarkedStanding() {
+    return turn().live().options.atCreation.entries().containsKey(HostNotes.STANDING);
+  }
+
   protected final TypeModel ownModel() {
     return turn().live().type.model();
   }

@@ -46,12 +46,12 @@ class RollingUpgradeIT {
 
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
-    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(6, 2)", "new Protocol(7, 2)");
+    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(7, 2)", "new Protocol(8, 2)");
     change(classes, "io/holdfast/types/coordination/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }
 
-          @io.holdfast.journal.format.SinceProtocol(7)
+          @io.holdfast.journal.format.SinceProtocol(8)
           record WasSet(long value) implements CounterFact {
         """, "long before = value;\n    commit(new Became(newValue));",
         "long before = value;\n    commit(new WasSet(newValue));",
@@ -104,7 +104,7 @@ class RollingUpgradeIT {
         host.start().awaitReady();
       }
     }
-    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 7"));
+    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 8"));
     assertThat(await(counter.set(2), "the next version's call")).isEqualTo(1);
     for (CountingClient client : clients) {
       client.awaitAnswer();

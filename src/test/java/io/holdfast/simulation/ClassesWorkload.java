@@ -6,8 +6,11 @@ import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.model.JavaValues;
 import io.holdfast.object.ObjectType;
-import io.holdfast.object.instance.DescribedInstance.StateBecame;
+import io.holdfast.object.instance.DescribedInstance.StateEdited;
+import io.holdfast.object.instance.DescribedInstance.StateFact;
+import io.holdfast.object.instance.KeptState;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,40 +18,74 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Objects of users' own classes, which each host registers or deploys late and in any order, and which take time to
- * restore. Each call takes effect once, no failover is noticed, and only a leader has an instance for long.
+ * restore. Each call takes effect once, no failover is noticed, and only a leader has an instance for long. The durable
+ * object is large enough to be logged as edits, and each start of a host draws one of two versions of its class.
  */
 final class ClassesWorkload extends Workload {
   private static final String REGISTERED = "{1}registered";
   private static final String DURABLE = "{2}durable";
   private static final String SINGLETON = "{3}singleton";
   private static final int LATEST_MS = 1_500;
+  private static final int PAGES = 100;
 
   private final Goal added = new Goal("a change is acknowledged");
   private final Goal outlasted = new Goal("a call outlasts its leader");
   private final Goal early = new Goal("a host is elected before it has the classes");
+  private final Goal edited = new Goal("a state is logged as an edit");
+  private final Goal overSnapshot = new Goal("an instance that was made after a snapshot edits its state");
+  private final Goal otherVersion = new Goal("the earlier class edits a state of the later one");
+  private final Map<String, KeptState> states = Map.of(REGISTERED, new KeptState(), DURABLE, new KeptState());
   private final Map<Long, String> names = new HashMap<>(); // by incarnation
   private final Map<String, List<String>> stored = new HashMap<>(Map.of(REGISTERED, List.of(), DURABLE, List.of()));
   private final Set<String> sent = new HashSet<>();
   private final List<SimulatedHost> withSingleton = new ArrayList<>();
+  private boolean hasMadeAfterSnapshot;
+  private Value additions; // of the latest state; null if it has no such field
 
   /** Has no state form. */
-  public static final class Diary {
+  public static class Diary {
     private final List<String> ids = new ArrayList<>();
+    private final Map<String, String> pages = pagesOf(List.of());
 
     Diary() {
       World.takeSomeTime();
     }
 
     public boolean add(String id) {
+      pages.put(pageOf(id), id);
       return ids.add(id);
     }
 
     public List<String> all() {
       return ids;
     }
+  }
+
+  /** The next version. */
+  public static final class CountedDiary extends Diary {
+    private long additions;
+
+    @Override
+    public boolean add(String id) {
+      additions++;
+      return super.add(id);
+    }
+  }
+
+  private static String pageOf(String id) {
+    return "page " + Math.floorMod(id.hashCode(), PAGES);
+  }
+
+  private static Map<String, String> pagesOf(List<String> ids) {
+    Map<String, String> pages = new HashMap<>();
+    IntStream.range(0, PAGES).forEach(page -> pages.put("page " + page, "empty"));
+    ids.forEach(id -> pages.put(pageOf(id), id));
+    return pages;
   }
 
   /** Its effects are outside the log. */
@@ -93,8 +130,11 @@ final class ClassesWorkload extends Workload {
       return;
     }
     later(at, () -> at.host().register(Tally.TYPE).create("tally", REGISTERED, DictValue.of()));
-    later(at, () -> at.host().vertx().deployVerticle(SharedVerticle.durable(DURABLE, Diary.class, Diary::new)
-        .reading("all")));
+    Supplier<Diary> version = world.random.nextBoolean() ? Diary::new : CountedDiary::new;
+    later(at, () -> at.host().vertx().deployVerticle(SharedVerticle.durable(DURABLE, Diary.class, () -> {
+      hasMadeAfterSnapshot = logOf(DURABLE).snapshot.entries() > 0;
+      return version.get();
+    }).reading("all")));
     later(at, () -> at.host().vertx().deployVerticle(SharedVerticle.singleton(SINGLETON, Sender.class,
         () -> new Sender(at), "send")));
   }
@@ -115,8 +155,13 @@ final class ClassesWorkload extends Workload {
     } else if (record instanceof StoredRecord.Turn turn && names.containsKey(turn.incarnation())) {
       String name = names.get(turn.incarnation());
       for (byte[] fact : turn.facts()) {
-        List<String> ids = List.of(JavaValues.toJava(((StateBecame) ObjectType.ofStanding(name).facts().decode(fact))
-            .state().get("ids"), String[].class));
+        StateFact change = (StateFact) ObjectType.ofStanding(name).facts().decode(fact);
+        states.get(name).apply(change);
+        DictValue state = states.get(name).whole().state();
+        List<String> ids = List.of(JavaValues.toJava(state.get("ids"), String[].class));
+        if (name.equals(DURABLE)) {
+          diaryBecame(state, ids, change instanceof StateEdited);
+        }
         List<String> before = stored.put(name, ids);
         world.require(ids.size() >= before.size() && ids.subList(0, before.size()).equals(before),
             () -> name + " had " + before + ", and now has " + ids);
@@ -125,10 +170,29 @@ final class ClassesWorkload extends Workload {
     }
   }
 
+  private void diaryBecame(DictValue state, List<String> ids, boolean isEdit) {
+    world.require(state.get("pages").equals(Value.from(pagesOf(ids))), () -> "the diary has become " + state);
+    world.require(additions == null || state.get("additions") != null, () -> "the diary has lost a field");
+    if (isEdit) {
+      edited.reach(DURABLE);
+      if (hasMadeAfterSnapshot) {
+        overSnapshot.reach(DURABLE);
+      }
+      if (additions != null && additions.equals(state.get("additions"))) {
+        otherVersion.reach(DURABLE);
+      }
+    }
+    additions = state.get("additions");
+  }
+
+  private Consensus logOf(String name) {
+    return cluster.consensus(promises.layout().partitionOf(name));
+  }
+
   @Override
   Future<?> step(SimulatedClient client, String id) {
     String name = world.any(List.of(REGISTERED, DURABLE, DURABLE, SINGLETON));
-    Consensus log = cluster.consensus(promises.layout().partitionOf(name));
+    Consensus log = logOf(name);
     long term = log.term();
     Future<?> call = name.equals(SINGLETON) ? client.call(name, "send", SimulatedClient.values(id))
         .onSuccess(done -> world.require(sent.contains(id), () -> id + " was acknowledged, but not sent"))

@@ -9,7 +9,8 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.ObjectType;
-import io.holdfast.object.instance.DescribedInstance.StateBecame;
+import io.holdfast.object.instance.DescribedInstance.StateFact;
+import io.holdfast.object.instance.KeptState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -43,6 +44,7 @@ final class ReferencesWorkload extends Workload {
   private final Map<String, Long> incarnations = new HashMap<>();
   private final Map<SimulatedClient, Subscription> subscriptions = new HashMap<>();
   private final Map<SimulatedClient, Map.Entry<String, RefValue>> tickets = new HashMap<>();
+  private final KeptState room = new KeptState();
   private List<String> said = List.of();
 
   /** What a client's library would know. */
@@ -119,8 +121,8 @@ final class ReferencesWorkload extends Workload {
     } else if (record instanceof StoredRecord.Turn turn && turn.incarnation() == incarnations.getOrDefault(ROOM, -1L)) {
       for (byte[] fact : turn.facts()) {
         int before = said.size();
-        said = List.of(JavaValues.toJava(((StateBecame) ObjectType.ofStanding(ROOM).facts().decode(fact)).state()
-            .get("ids"), String[].class));
+        room.apply((StateFact) ObjectType.ofStanding(ROOM).facts().decode(fact));
+        said = List.of(JavaValues.toJava(room.whole().state().get("ids"), String[].class));
         said.stream().skip(before).forEach(promises::ran);
       }
     }

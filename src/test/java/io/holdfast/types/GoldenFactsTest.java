@@ -7,6 +7,9 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.instance.DescribedInstance.StateBecame;
+import io.holdfast.object.instance.DescribedInstance.StateEdited;
+import io.holdfast.object.instance.KeptState;
 import io.holdfast.types.SharedSchedule.Missed;
 import io.holdfast.types.collection.DictObject;
 import io.holdfast.types.coordination.LimiterObject;
@@ -15,6 +18,9 @@ import io.holdfast.types.queue.QueueFact;
 import io.holdfast.types.queue.QueueObject;
 import io.holdfast.types.schedule.ScheduleFact;
 import io.holdfast.types.schedule.ScheduleObject;
+import io.holdfast.value.BytesValue;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,6 +80,14 @@ class GoldenFactsTest {
         assertThat(codec.decode(codec.encode(fact))).isEqualTo(fact);
       }
     });
+    FactCodec standing = ObjectType.ofStanding("any").facts();
+    KeptState state = new KeptState();
+    state.apply(new StateBecame(0, EncodedEntries.dict("{\"a\":1,\"b\":2}".getBytes(StandardCharsets.UTF_8), 2)));
+    byte[] edit = standing.encode(new StateEdited(List.of(0L, 0L, 5L, 2L, 6L, 7L),
+        new BytesValue(new byte[] {'4', '2'}), 3_858_159_210L));
+    state.apply((StateEdited) standing.decode(edit));
+    assertThat(state.whole().state()).isEqualTo(DictValue.of("a", 42, "b", 2));
+    lines.add(new String(edit, StandardCharsets.UTF_8));
     if ("true".equals(System.getenv("HOLDFAST_UPDATE"))) {
       Files.write(GOLDEN, lines);
     }

@@ -3,6 +3,7 @@ package io.holdfast.journal.format;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.StateModel;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
@@ -33,7 +34,7 @@ public final class FactCodec {
   private static final String COMMON_PREFIX = "$";
   private static final Map<Class<?>, RecordShape> COMMON = commonShapes();
   /** The nesting depth of a component: it is in a dict, which is in the list of the fact. */
-  private static final int COMPONENT_DEPTH = 2;
+  public static final int COMPONENT_DEPTH = 2;
 
   private static final byte[] END = ValueJson.toBytes(Value.list(Value.of(COMMON_PREFIX
       + COMMON.get(CommonFact.Expired.class).name()), COMMON.get(CommonFact.Expired.class)
@@ -79,6 +80,7 @@ public final class FactCodec {
   private final Map<Class<?>, Named> byClass = new LinkedHashMap<>();
   private final Map<String, RecordShape> byName = new LinkedHashMap<>();
   private final Named[] all;
+  private Named verbatim; // null unless the last component of a fact is
   private int protocol; // the latest that one of the facts needs
   private final StateModel state; // null unless this is a plain class with a state form
 
@@ -118,6 +120,9 @@ public final class FactCodec {
   private void put(Class<?> fact, String name, RecordShape shape) {
     Named named = Named.of(name, fact, shape);
     protocol = Math.max(protocol, named.protocol);
+    if (Arrays.stream(fact.getRecordComponents()).anyMatch(each -> each.isAnnotationPresent(Verbatim.class))) {
+      verbatim = named;
+    }
     byClass.put(fact, named);
     byName.put(name, shape);
   }
@@ -235,7 +240,7 @@ public final class FactCodec {
 
   /** @throws MalformedValue if the bytes are not a fact of this type */
   public Object decode(byte[] bytes) {
-    Object plain = bytes.length > PlainReader.LONGEST ? null : readPlain(new PlainReader(bytes, 0));
+    Object plain = bytes.length > PlainReader.LONGEST ? readVerbatim(bytes) : readPlain(new PlainReader(bytes, 0));
     return plain != null ? plain : parse(bytes);
   }
 
@@ -254,6 +259,31 @@ public final class FactCodec {
       }
     }
     return null;
+  }
+
+  /** Returns null unless the bytes are a fact with a {@link Verbatim} component, as this class writes it. */
+  private Object readVerbatim(byte[] bytes) {
+    PlainReader in = new PlainReader(bytes, 0);
+    if (verbatim == null || !in.skip(verbatim.heads[0])) {
+      return null;
+    }
+    Value[] parts = new Value[verbatim.heads.length - 1];
+    for (int i = 0; i < parts.length - 1; i++) {
+      parts[i] = in.value(COMPONENT_DEPTH);
+      if (parts[i] == null || !in.skip(verbatim.heads[i + 1])) {
+        return null;
+      }
+    }
+    byte[] json = in.restBefore(verbatim.heads[parts.length]);
+    try {
+      if (json == null || !(ValueJson.fromBytes(json) instanceof DictValue)) {
+        return null;
+      }
+    } catch (MalformedValue perhapsMoreComponents) {
+      return null;
+    }
+    parts[parts.length - 1] = EncodedEntries.dict(json, COMPONENT_DEPTH);
+    return verbatim.shape.ofComponents(parts);
   }
 
   private Object parse(byte[] bytes) {

@@ -8,6 +8,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,13 @@ final class PlainReader {
     }
     at += wanted.length;
     return true;
+  }
+
+  /** The unread bytes without this ending; null if they have another. */
+  byte[] restBefore(byte[] ending) {
+    int end = json.length - ending.length;
+    return end >= at && Arrays.equals(json, end, json.length, ending, 0, ending.length)
+        ? Arrays.copyOfRange(json, at, end) : null;
   }
 
   private boolean skip(char wanted) {

@@ -13,7 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record Protocol(int latest, int least) {
   /** Of this version. Protocol 1 could not be told from others, so its hosts cannot join those of later ones. */
-  public static final Protocol OWN = new Protocol(6, 2);
+  public static final Protocol OWN = new Protocol(7, 2);
 
   /** Whether hosts with these protocols can be in one cluster. */
   public boolean fits(Protocol other) {

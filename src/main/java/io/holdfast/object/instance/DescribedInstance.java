@@ -2,13 +2,18 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.journal.format.Verbatim;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.instance.InstanceState.Look;
+import io.holdfast.value.BytesValue;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -20,20 +25,31 @@ import org.jetbrains.annotations.ApiStatus;
  * even one that failed, its state is read. If it differs it becomes a fact before the call is answered. If it cannot be
  * kept, the instance gets its last state back and the call fails.
  *
- * <p>Each fact holds the whole state. So a replay only remembers the last fact, and the instance takes that state when
- * it begins to serve. A state of an earlier version of the class is converted only when the object is called.
+ * <p>A replay only follows the {@link KeptState}, and the instance takes that when it begins to serve. A state of an
+ * earlier version of the class is converted only when the object is called.
  */
 @ApiStatus.Internal
 public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> {
-  public sealed interface StateFact permits StateBecame {
+  public sealed interface StateFact permits StateBecame, StateEdited {
   }
 
   /** @param version the {@code StateVersion} of the class that had the state; 0 if the state is its fields */
-  public record StateBecame(long version, DictValue state) implements StateFact {
+  public record StateBecame(long version, @Verbatim DictValue state) implements StateFact {
+  }
+
+  /**
+   * The next state of the same version, made from the JSON of the last one.
+   *
+   * @param steps three numbers each: take so many of the added bytes, then copy from this position so many old ones
+   * @param checksum the CRC-32C of the result
+   */
+  @SinceProtocol(StateEdited.PROTOCOL)
+  public record StateEdited(List<Long> steps, BytesValue added, long checksum) implements StateFact {
+    public static final int PROTOCOL = 7;
   }
 
   InstanceState state; // null if the instance has none
-  StateBecame kept; // null before the first fact
+  final KeptState kept = new KeptState();
   private DictValue first; // null once the object has begun
   private volatile boolean lacksState; // the instance has yet to take the kept state
 
@@ -52,24 +68,39 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
 
   @Override
   protected void apply(StateFact fact) {
-    kept = (StateBecame) fact; // the operation itself has changed the instance
+    kept.apply(fact); // the operation itself has changed the instance
   }
 
   @Override
   protected Stream<StateFact> snapshot() {
-    return Stream.ofNullable(kept);
+    return Stream.ofNullable(kept.whole());
+  }
+
+  /** Commits the state, or its edit. Watchers get the whole state in both cases. */
+  final void store(StateBecame next) {
+    // Without their classes, tools can combine the facts of standing objects only.
+    Journal journal = host().journal();
+    boolean mayEdit = isMarkedStanding() && journal.durable() && journal.protocol() >= StateEdited.PROTOCOL;
+    StateEdited edit = mayEdit ? kept.editTo(next) : null;
+    if (edit == null) {
+      commit(next);
+    } else {
+      commitShownAs(edit, next);
+    }
+    kept.wasWritten(next, mayEdit);
   }
 
   @Override
   protected void begins() {
     super.begins();
     state.scope = references.scopeOfState();
-    lacksState = kept != null;
-    if (kept == null) {
-      commit(new StateBecame(state.version(), first)); // a later version of the class may start with another
-    } else if (kept.version() >= state.version() && onWorker) {
+    StateBecame stored = kept.whole();
+    lacksState = stored != null;
+    if (stored == null) {
+      store(new StateBecame(state.version(), first)); // a later version of the class may start with another
+    } else if (stored.version() >= state.version() && onWorker) {
       host().runOnWorker(this::takeOver);
-    } else if (kept.version() >= state.version()) {
+    } else if (stored.version() >= state.version()) {
       takeOver();
     }
     first = null;
@@ -85,7 +116,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
       return null;
     }
     try {
-      state.scope.apply(() -> state.take(kept.version(), kept.state()));
+      state.scope.apply(() -> state.take(kept.whole().version(), kept.whole().state()));
     } catch (HoldfastException unfit) {
       host().stateIsUnfit(unfit.getMessage());
       return new Unavailable("'" + objectName() + "' cannot be used at this host: " + unfit.getMessage());
@@ -167,7 +198,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
     }
     running().markFacts(); // a repeat must not run it again: it may have effects outside its state
     if (found.changed() != null) {
-      commit(new StateBecame(state.version(), found.changed()));
+      store(new StateBecame(state.version(), found.changed()));
     }
     return found.refused();
   }

@@ -101,7 +101,7 @@ public final class StandingInstance extends DescribedInstance {
 
   /** Gives its state; null if it has none. */
   public Future<StateBecame> stored() {
-    return onContext(() -> Future.succeededFuture(kept));
+    return onContext(() -> Future.succeededFuture(kept.whole()));
   }
 
   /** Whether an attempt to make an instance has failed since the object came to this host. */
@@ -203,7 +203,7 @@ public final class StandingInstance extends DescribedInstance {
       contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), activity);
       references = newReferences(deployed.type.model(), () -> instance,
           hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
-      StateBecame stored = unstored != null ? unstored : kept;
+      StateBecame stored = unstored != null ? unstored : kept.whole();
       Future<?> earlier = Future.join(deployed.closed, lastClosed);
       lastClosed = closed.future();
       deployed.closed = lastClosed;
@@ -502,7 +502,7 @@ public final class StandingInstance extends DescribedInstance {
         reportUnstored("the journal refuses it: " + refusal);
       }
     } else if (unstored != null) {
-      commit(unstored);
+      store(unstored);
     }
   }
 
@@ -588,7 +588,7 @@ public final class StandingInstance extends DescribedInstance {
     if (!operation.reads() && state != null && !own.isAbandoned) {
       keepAnswer();
       if (unstored != null) { // the look has compared with that state, so the answer depends on it
-        commit(unstored);
+        store(unstored);
       }
       refused = super.ran(operation);
     } else if (!operation.reads()) {

@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>{@code OpaqueInstance} has no state to store. {@code StandIn} is one whose instance is in a worker.
- *   <li>{@code DescribedInstance} stores the whole {@code InstanceState} after each call: a state form, or the fields.
+ *   <li>{@code DescribedInstance} stores the {@code InstanceState} after each call: a state form, or the fields. The
+ *       {@code KeptState} turns a change into an edit, and an edit into the next state.
  *   <li>{@code StandingInstance} is a singleton or a durable object. Its instances come from a {@code Recipe}.
  * </ul>
  *

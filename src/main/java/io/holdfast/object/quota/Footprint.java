@@ -4,6 +4,7 @@ import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.object.Clock;
 import io.holdfast.object.LiveObject;
 import io.holdfast.object.Turn;
+import io.holdfast.object.instance.DescribedInstance;
 import io.holdfast.value.Weight;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -60,7 +61,8 @@ public final class Footprint {
     }
     long now = live.itemCount();
     boolean leaps = now - items > 1 + weight / LIGHTEST_ITEM || now == 0 && items > 0; // as by *= and clear
-    if (leaps || bytes + weight - measured > measured / SLACK) {
+    // A short edit may change the size of a state by any amount.
+    if (leaps || live.object instanceof DescribedInstance || bytes + weight - measured > measured / SLACK) {
       measure();
       return;
     }
