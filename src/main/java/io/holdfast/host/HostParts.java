@@ -75,6 +75,7 @@ final class HostParts implements LocalParts {
   final Scheduler clock;
   final StopTime stopTime;
   final Metrics metrics;
+  final HostReferences references;
   final StandingObjects standing = new StandingObjects();
   final MemoryRelief reliefs = new MemoryRelief();
   final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
@@ -117,7 +118,8 @@ final class HostParts implements LocalParts {
     makeDirectory();
     guardHeap();
     makeSessions();
-    makeObjects(new HostReferences(host, platform::newId));
+    references = new HostReferences(host, platform::newId);
+    makeObjects();
     joinExtension();
     makePartitions();
     makeOverview(host);
@@ -150,7 +152,7 @@ final class HostParts implements LocalParts {
   }
 
   /** The verticles of this host by name, and what each of them may use. */
-  private void makeObjects(HostReferences references) {
+  private void makeObjects() {
     ObjectVerticle.ObjectServices shared = new ObjectVerticle.ObjectServices(journal, new MemoryJournal(clock::wallMs),
         new Time(clock::nowMs, clock::wallMs), ledgers.own(), options.getLimits(), heap::isFull, metrics::meter,
         new ObjectsInUse(clock::nowMs), new UnfitStates(), this::dropped,

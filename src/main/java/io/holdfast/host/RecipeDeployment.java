@@ -1,8 +1,10 @@
 package io.holdfast.host;
 
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.objects.Extension;
+import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.StateModel;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.instance.CallRules;
 import io.holdfast.object.instance.LoopBlocking;
@@ -13,7 +15,6 @@ import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deploys a durable object or a singleton on one node: checks its class, and gives the recipe to the host. */
+/** Deploys a {@link Recipe} on one node: checks its class, and gives it to the host, or to its extension. */
 @ApiStatus.Internal
 public final class RecipeDeployment {
   private static final Logger log = LoggerFactory.getLogger(SharedVerticle.class);
@@ -43,18 +44,31 @@ public final class RecipeDeployment {
   static Future<Void> deploy(Recipe given, CallRules rules, ContextInternal context) {
     VertxHost slot = VertxHost.of(context.owner());
     Recipe recipe = given.withBeans(slot.recipes().beans());
-    return OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
-        .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context))).onSuccess(added -> {
-          if (slot.lacksHost()) {
-            int before = slot.servers();
-            context.setTimer(SAY_AFTER_MS, late -> {
-              if (slot.lacksHost() && slot.servers() == before) { // else a host has come, and has stopped again
-                log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start",
-                    recipe.name());
-              }
-            });
+    Future<Void> deployed = recipe.isPerKey() ? OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context))
+        : OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
+            .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context)));
+    return deployed.onSuccess(added -> {
+      if (slot.lacksHost()) {
+        int before = slot.servers();
+        context.setTimer(SAY_AFTER_MS, late -> {
+          if (slot.lacksHost() && slot.servers() == before) { // else a host has come, and has stopped again
+            log.warn("'{}' waits for a host on this node; deploy a HostVerticle, or call Host.start", recipe.name());
           }
         });
+      }
+    });
+  }
+
+  private static Void deployKeys(Recipe recipe, CallRules rules, ContextInternal context) {
+    Extension.INSTALLED.deploy(new PerKeyDeployment(recipe, rules, read(recipe, context.isEventLoopContext()).model(),
+        context, () -> Host.of(context.owner()).orElseThrow(() ->
+            new Unavailable("the host of this node has stopped; repeat the call")).parts.references));
+    return null;
+  }
+
+  static Future<?> undeploy(Recipe recipe, ContextInternal context) {
+    return recipe.isPerKey() ? Extension.INSTALLED.undeploy(context)
+        : VertxHost.of(context.owner()).recipes().remove(recipe.name(), context);
   }
 
   /** For {@code holdfast preflight}: checks the class as a deployment does, and returns its type. Blocks. */
@@ -65,11 +79,9 @@ public final class RecipeDeployment {
   /** Reads the files of the class, which an event loop must not. */
   private static ObjectType read(Recipe recipe, boolean isOnEventLoop) {
     Names.requireValid(recipe.name());
-    if (recipe.hasForm() && !Modifier.isAbstract(recipe.type().getModifiers())) {
-      StateModel.ofStanding(recipe.type());
-    }
-    ObjectType type = BuiltInTypes.withDistinctName(Host.typeNameOf(recipe.type()),
-        name -> ObjectType.ofRecipe(name, recipe));
+    recipe.declaredForm(); // which checks it
+    ObjectType type = recipe.isPerKey() ? ObjectType.ofRecipe(recipe.name(), recipe)
+        : BuiltInTypes.withDistinctName(Host.typeNameOf(recipe.type()), name -> ObjectType.ofRecipe(name, recipe));
     if (isOnEventLoop && type.model().operations().stream()
         .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream())).map(OperationModel::plain)
         .anyMatch(method -> method != null && (method.mayBlock()

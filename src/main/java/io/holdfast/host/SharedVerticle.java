@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <pre>{@code
  * // the same lines on every node
  * vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new));
+ * vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(key)));
  * vertx.deployVerticle(SharedVerticle.singleton("prices", PriceFeed.class, () -> new PriceFeed(vertx)));
  * // on one node
  * vertx.deployVerticle(SharedVerticle.ofPlain("sensor", new Thermometer()));
@@ -89,6 +91,24 @@ public final class SharedVerticle implements Deployable {
   public static <T> SharedVerticle durable(String name, Class<T> type, Supplier<? extends T> factory,
       String... exposed) {
     return standing(name, type, factory, true, exposed);
+  }
+
+  /**
+   * A durable object for each key, with the name {@code NAME/KEY}. It exists from its first change, leaves the heap
+   * when it is idle, and is in the partition of its name. Callers and tools treat it as an actor. Deploy this on every
+   * node.
+   *
+   * <p>Its fields are stored as those of a {@link #durable} object, and it takes the same options. But a method that
+   * throws changes nothing, and only calls may change it: it can have no listeners, and no timer beyond a call.
+   *
+   * @param name up to 100 lower-case letters, digits and underscores, a letter first
+   * @param factory makes a new instance for a key whenever one is needed, so it should be quick and have no effects
+   * @param exposed as for {@link #durable}
+   */
+  public static <T> SharedVerticle perKey(String name, Class<T> type, Function<String, ? extends T> factory,
+      String... exposed) {
+    return new SharedVerticle(CallRules.DEFAULT,
+        Recipe.perKey(name, type, factory).withExposed(with(Set.of(), exposed)));
   }
 
   /**
@@ -295,7 +315,7 @@ public final class SharedVerticle implements Deployable {
   }
 
   /**
-   * For {@code holdfast preflight}. Empty unless this is a durable object or a singleton.
+   * For {@code holdfast preflight}. Empty unless this is a durable object, a singleton, or has one for each key.
    *
    * @hidden
    */
@@ -319,7 +339,6 @@ public final class SharedVerticle implements Deployable {
 
   @Override
   public Future<?> undeploy(Context context) {
-    return recipe == null ? Future.succeededFuture()
-        : VertxHost.of(context.owner()).recipes().remove(name, (ContextInternal) context);
+    return recipe == null ? Future.succeededFuture() : RecipeDeployment.undeploy(recipe, (ContextInternal) context);
   }
 }

@@ -31,6 +31,11 @@ public interface ActorClass {
   /** Empty for workers of version 0.3. */
   Optional<ClassSchema> schema();
 
+  /** Whether {@link ActorCode#convert} refuses a state that does not fit. */
+  default boolean checksStates() {
+    return schema().isPresent();
+  }
+
   /** For the values that this JVM reads for it. Workers decide for themselves. */
   default Strictness strictness() {
     return Strictness.ALWAYS;
@@ -77,6 +82,11 @@ public interface ActorClass {
   /** What the hosts of a cluster compare. Empty if all hosts reach the same code. */
   default Optional<ClassRevision> revision() {
     return Optional.empty();
+  }
+
+  /** Its deployment has ended. Completes when its code no longer needs that. */
+  default Future<?> undeployed() {
+    return Future.succeededFuture();
   }
 
   /** The code of the tasks that come and go with this class. */

@@ -64,10 +64,11 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     changed();
   }
 
-  public synchronized void remove(Object deployment) {
-    deployments.remove(deployment);
+  public synchronized Future<?> remove(Object deployment) {
+    List<ActorClass> removed = Objects.requireNonNullElse(deployments.remove(deployment), List.of());
     Optional.ofNullable(deployedTasks.remove(deployment)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
     changed();
+    return Future.join(removed.stream().<Future<?>>map(ActorClass::undeployed).toList());
   }
 
   /**

@@ -41,6 +41,10 @@ public interface ActorCode {
   default void forget() {
   }
 
+  /** The actor was unloaded, or has ended. */
+  default void close() {
+  }
+
   /** Whether it enforces deadlines and the time limit itself, because only it knows when an operation really starts. */
   boolean keepsTime();
 

@@ -1,6 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.CallData;
@@ -11,6 +12,8 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What the code of a loaded actor may use of its host. */
@@ -56,6 +59,14 @@ public interface ActorSite extends ObjectEnvironment {
 
   /** Runs the task on the loop, after the callbacks of the Future that is being completed. */
   void runAfterCallbacks(Runnable task);
+
+  /**
+   * Stores a state that no operation has made, in a turn of its own.
+   *
+   * @param state is asked in that turn, and gives null for nothing
+   * @param stored gets that state, unless there was no room for it
+   */
+  void storeWithoutCall(Supplier<StateSet> state, Consumer<StateSet> stored);
 
   /** The error for code that has outlived its operation. Callable from any thread. */
   IllegalStateException late();

@@ -1,17 +1,23 @@
 package io.holdfast.actor.host;
 
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.plain.PerKeyClass;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.host.objects.Extension;
 import io.holdfast.host.objects.OnDemandObjects;
+import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.host.objects.ReplayedTable;
 import io.holdfast.journal.DiskJournal.Surroundings;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.quota.QuotaAccount;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -36,6 +42,16 @@ public final class ActorExtension implements Extension {
   @Override
   public byte[] renumbered(byte[] fact, long number) {
     return StateNumbers.withNumber(fact, number);
+  }
+
+  @Override
+  public void deploy(PerKeyDeployment plain) {
+    ActorClasses.of(plain.context().owner()).add(plain.context(), List.of(new PerKeyClass(plain)), List.of());
+  }
+
+  @Override
+  public Future<?> undeploy(Context deployment) {
+    return ActorClasses.of(deployment.owner()).remove(deployment);
   }
 
   @Override

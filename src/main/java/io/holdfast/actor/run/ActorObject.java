@@ -265,5 +265,8 @@ final class ActorObject extends FactObject {
       awaited.operation.end();
       awaited.operation.turn.end(false);
     }
+    if (home.code() != null) {
+      home.code().close();
+    }
   }
 }

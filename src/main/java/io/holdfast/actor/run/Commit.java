@@ -41,6 +41,9 @@ import java.util.Map;
 
 /** Checks the facts of one turn of an actor, and commits them with all that follows from them. Use it in that turn. */
 final class Commit {
+  /** What the history has in place of an operation. */
+  private static final String NO_CALL = "(no call)";
+
   private final LoadedActor home;
   private final ActorData data;
   private final Call call; // null in a turn without one
@@ -92,6 +95,18 @@ final class Commit {
     if (facts.stream().anyMatch(Commit::isOfData)) {
       home.stateIsUnfit(null);
     }
+  }
+
+  /** Returns false if there is no room for the state. */
+  boolean ofNoCall(StateSet state) {
+    try {
+      check(new Effects(home), List.of(state), Cause.CLIENT);
+    } catch (HoldfastException refused) {
+      return false;
+    }
+    operation = NO_CALL;
+    add(List.of(state));
+    return true;
   }
 
   private Value receivable(OperationModel operation, Object returned) {
@@ -176,7 +191,8 @@ final class Commit {
       changesData = isOfData(facts.get(i));
     }
     if (operation != null && !operation.equals(Refusal.NOTICE)) {
-      home.object().stampTurn(home.stamp(changesData ? operation : TurnStamp.NO_DATA + operation, call.author()));
+      home.object().stampTurn(home.stamp(changesData ? operation : TurnStamp.NO_DATA + operation,
+          call == null ? null : call.author()));
     } else if (changesData) {
       home.object().stampTurn(home.stamp(Refusal.HANDLER, Author.of(Author.AuthorKind.REFUSAL, "")));
     }

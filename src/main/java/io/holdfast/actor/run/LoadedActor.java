@@ -12,6 +12,7 @@ import io.holdfast.actor.outbox.Outboxes;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.KeptAnswers;
@@ -43,7 +44,9 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -256,6 +259,16 @@ public final class LoadedActor implements ActorSite {
   @Override
   public Unavailable unreadable(Throwable why) {
     return table.unreadable(why);
+  }
+
+  @Override
+  public void storeWithoutCall(Supplier<StateSet> state, Consumer<StateSet> stored) {
+    runtime.inKeptTurn(() -> {
+      StateSet wanted = state.get();
+      if (wanted != null && journal().refusal(false) == null && new Commit(this, null, null).ofNoCall(wanted)) {
+        stored.accept(wanted);
+      }
+    });
   }
 
   @Override

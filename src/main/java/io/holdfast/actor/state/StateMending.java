@@ -60,7 +60,7 @@ public final class StateMending {
   private final ActorData data;
   private final ActorCode code; // null if no class is deployed
   private final long number; // of the present state
-  private final ClassSchema schema; // null unless a class checks states
+  private final ClassSchema schema; // null unless a class describes its states
   private final Decoder input;
   private final Map<StatePath, Value> added = new LinkedHashMap<>(); // which the class may ignore
 
@@ -192,7 +192,7 @@ public final class StateMending {
   }
 
   private Future<StoredValues> checked(String what, StoredValues mended) {
-    return schema == null ? Future.succeededFuture(mended)
+    return code == null || !home.actorClass().checksStates() ? Future.succeededFuture(mended)
         : StateEdit.onLoop(home, code.convert(mended, 0, call.deadlineMs())).recover(why -> Future.failedFuture(
             why instanceof Failed ? input.explained(new BadArguments(refused(home, "the mended " + what + " does not "
                 + "fit its class. " + why.getMessage().replace("the kept state", "a state")))) : why));

@@ -8,6 +8,8 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +66,15 @@ public interface Extension {
   /** For an import that raises all numbers: returns an encoded fact, with this number if it holds one. */
   default byte[] renumbered(byte[] fact, long number) {
     return fact;
+  }
+
+  /** Gives a plain class an object for each key. Blocks, and throws if the class cannot work so. */
+  default void deploy(PerKeyDeployment plain) {
+    throw new IllegalStateException("perKey needs the package of actors; keep all of Holdfast in the jar");
+  }
+
+  default Future<?> undeploy(Context deployment) {
+    return Future.succeededFuture();
   }
 
   default OnDemandObjects join(Surroundings host) {

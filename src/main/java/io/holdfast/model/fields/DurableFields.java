@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -25,6 +26,7 @@ public final class DurableFields {
   private static final int DEPTH_AROUND = 8;
 
   private final FieldLayouts layouts;
+  private final Map<String, Object> beans;
   private final NestedConstructors constructors;
   private final StateMemory memory = new StateMemory();
   private final Bytes bytes = new Bytes();
@@ -43,9 +45,16 @@ public final class DurableFields {
    * @throws UnfitField if no state of this instance could be stored
    */
   public DurableFields(Object instance, FieldChoice choice) {
-    layouts = new FieldLayouts(instance.getClass(), choice);
+    this(instance, choice, null);
+  }
+
+  /** The same with the layouts of other instances, unless those are null. */
+  public DurableFields(Object instance, FieldChoice choice, SharedLayouts shared) {
+    layouts = shared == null ? new FieldLayouts(instance.getClass(), choice, false)
+        : shared.of(instance.getClass(), choice);
+    beans = choice.beans();
     constructors = new NestedConstructors(layouts);
-    made = new FactoryObjects(instance, layouts, null);
+    made = new FactoryObjects(instance, layouts, beans, null);
     requireFields(instance.getClass(), choice.without(), "without()");
     requireFields(instance.getClass(), choice.only(), "only()");
     if (made.root == null) {
@@ -96,7 +105,7 @@ public final class DurableFields {
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
     if (made.hasBeans) { // the state decides which of them are data
-      made = new FactoryObjects(made.root.object, layouts, state);
+      made = new FactoryObjects(made.root.object, layouts, beans, state);
     }
     try {
       return new FieldReader(layouts, made, constructors, memory).readInstance(state);

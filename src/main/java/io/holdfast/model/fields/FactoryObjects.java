@@ -76,9 +76,9 @@ final class FactoryObjects {
   private final Set<String> leftOut = new TreeSet<>();
 
   /** @param state what the instance is about to get; null for nothing */
-  FactoryObjects(Object instance, FieldLayouts layouts, DictValue state) {
+  FactoryObjects(Object instance, FieldLayouts layouts, Map<String, Object> ofContainer, DictValue state) {
     this.layouts = layouts;
-    beans = new ContainerBeans(layouts.choice.beans(), instance, state);
+    beans = new ContainerBeans(ofContainer, instance, state);
     Home above = new Home(null, null);
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Visit> unstored = new ArrayList<>();

@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The layouts of the classes that one instance holds. One thread uses it at a time. */
+/** The layouts of the classes that one instance holds, or that many do. One thread uses it at a time. */
 final class FieldLayouts {
   final FieldChoice choice;
+  final boolean isShared;
   final StoredClasses classNames;
   final StaticConstants constants;
   final FieldWarnings warnings = new FieldWarnings();
@@ -28,7 +29,8 @@ final class FieldLayouts {
   private final Class<?> root;
   private final Map<Class<?>, FieldLayout> byClass = new IdentityHashMap<>();
 
-  FieldLayouts(Class<?> root, FieldChoice choice) {
+  FieldLayouts(Class<?> root, FieldChoice choice, boolean isShared) {
+    this.isShared = isShared;
     this.root = root;
     this.choice = choice;
     classNames = new StoredClasses(root);

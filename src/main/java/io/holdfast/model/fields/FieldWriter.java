@@ -518,7 +518,9 @@ final class FieldWriter {
           }
         }
       } catch (UnfitField unfit) {
-        boolean mayGiveUp = slot.holdsAddresses && !slot.hasStoredAddresses && unfit.subject() == null;
+        // With shared layouts, the state of another instance may have addresses there.
+        boolean mayGiveUp = slot.holdsAddresses && !slot.hasStoredAddresses && unfit.subject() == null
+            && !layouts.isShared;
         throw (mayGiveUp ? giveUp(slot, unfit) : unfit).in(slot.name);
       }
     }

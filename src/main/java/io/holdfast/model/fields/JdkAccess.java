@@ -38,7 +38,7 @@ final class JdkAccess {
   private final MethodHandle memberAt;
 
   /** A use of a field or method in the code of a class. */
-  record Use(String owner, boolean isField) {
+  record Use(String owner, String name, boolean isField) {
   }
 
   private interface Step<T> {
@@ -131,7 +131,8 @@ final class JdkAccess {
       for (int i = 1, size = (int) OPEN.poolSize.invoke(pool); i < size; i++) {
         String tag = tagOf(pool, i);
         if (tag.endsWith("REF")) {
-          uses.add(new Use(((String[]) OPEN.memberAt.invoke(pool, i))[0].replace('/', '.'), tag.equals("FIELDREF")));
+          String[] member = (String[]) OPEN.memberAt.invoke(pool, i);
+          uses.add(new Use(member[0].replace('/', '.'), member[1], tag.equals("FIELDREF")));
         }
       }
       return uses;

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.fields.DurableFields;
 import io.holdfast.model.fields.FieldChoice;
+import io.holdfast.model.fields.SharedLayouts;
 import io.holdfast.model.fields.UnfitField;
 import io.holdfast.value.DictValue;
 import java.util.List;
@@ -18,11 +19,11 @@ final class FieldState extends InstanceState {
   private Set<String> unknown = Set.of();
 
   /** @throws HoldfastException if no state of the instance could be stored */
-  FieldState(Object instance, FieldChoice choice) {
+  FieldState(Object instance, FieldChoice choice, SharedLayouts shared) {
     super(instance);
     type = instance.getClass().getName();
     try {
-      fields = new DurableFields(instance, choice);
+      fields = new DurableFields(instance, choice, shared);
     } catch (RuntimeException | LinkageError e) {
       throw cannotBeStored(e);
     }
@@ -97,7 +98,8 @@ final class FieldState extends InstanceState {
     noteCause(why);
     String message = "the state of " + type + " cannot be stored: " + reason(why);
     return why instanceof UnfitField unfit && unfit.isTooLarge() ? new TooLarge(message + ". Each call stores "
-        + "all fields, so keep large data in actors, one for each key (docs/actors.md)") : new Failed("TypeError", message);
+        + "all fields, so keep large data in actors, one for each key (docs/actors.md)")
+        : new Failed("TypeError", message);
   }
 
   /** The message of any other exception might quote the state. */

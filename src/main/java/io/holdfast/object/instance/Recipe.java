@@ -7,11 +7,14 @@ import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.value.DictValue;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,10 +25,14 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Recipe implements Cloneable {
+  /** The key of the instances that tools try out. */
+  private static final String TRIAL_KEY = "1";
+
   private final String name;
   private final Class<?> type;
-  private final Supplier<?> factory;
   private final boolean storesFields;
+  private Supplier<?> factory;
+  private Function<String, ?> ofKey; // null unless it has an object for each key
   private Set<String> exposed = Set.of();
   private Set<String> reading = Set.of();
   private Set<String> without = Set.of();
@@ -57,6 +64,20 @@ public final class Recipe implements Cloneable {
     this.type = Objects.requireNonNull(type, "type");
     this.factory = Objects.requireNonNull(factory, "factory");
     this.storesFields = storesFields;
+  }
+
+  public static Recipe perKey(String name, Class<?> type, Function<String, ?> factory) {
+    Objects.requireNonNull(factory, "factory");
+    return new Recipe(name, type, () -> factory.apply(TRIAL_KEY), true).with(copy -> copy.ofKey = factory);
+  }
+
+  public boolean isPerKey() {
+    return ofKey != null;
+  }
+
+  /** The recipe for the object of one key. */
+  public Recipe forKey(String key) {
+    return with(copy -> copy.factory = () -> ofKey.apply(key));
   }
 
   // ---------------------------------------------------------------- options
@@ -166,9 +187,15 @@ public final class Recipe implements Cloneable {
     return StateForm.class.isAssignableFrom(type);
   }
 
+  /** Empty unless its class is concrete and has a state form. Throws if that form breaks a rule. */
+  public Optional<StateModel> declaredForm() {
+    return hasForm() && !Modifier.isAbstract(type.getModifiers()) ? Optional.of(StateModel.ofStanding(type))
+        : Optional.empty();
+  }
+
   /** The method of {@code SharedVerticle} that has made it. */
   public String kind() {
-    return storesFields ? "durable" : "singleton";
+    return isPerKey() ? "perKey" : storesFields ? "durable" : "singleton";
   }
 
   /** Calls the factory. Throws {@link Failed} if that fails. */
@@ -213,11 +240,18 @@ public final class Recipe implements Cloneable {
 
   /** Returns null for a singleton without a state form. Throws {@link HoldfastException} if it cannot be stored. */
   InstanceState stateOf(Object instance) {
+    return stateOf(instance, null);
+  }
+
+  /** @param shared null if the instance has layouts of its own */
+  InstanceState stateOf(Object instance, StateLayouts shared) {
     if (!(instance instanceof StateForm)) {
-      return storesFields ? new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get())) : null;
+      return !storesFields ? null : new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get()),
+          shared == null ? null : shared.fields);
     }
     try {
-      return new FormState(instance, StateModel.ofStanding(instance.getClass()));
+      return new FormState(instance,
+          shared == null ? StateModel.ofStanding(instance.getClass()) : shared.formOf(instance.getClass()));
     } catch (IllegalArgumentException wrongForm) {
       throw new Failed("TypeError", wrongForm.getMessage());
     }

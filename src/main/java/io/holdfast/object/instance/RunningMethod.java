@@ -13,7 +13,6 @@ import io.holdfast.object.monitor.StallWatch;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * One call of a plain object's method, which an operator or a time limit can abort. The host then stops waiting for
@@ -140,7 +139,7 @@ final class RunningMethod extends RunningCall {
     Promise<?> released;
     synchronized (this) {
       abortion = why;
-      released = thread == null || isSuspended(thread) ? awaited : null;
+      released = thread == null || OperationContext.isSuspended(thread) ? awaited : null;
       if (released == null && thread != null) {
         thread.interrupt();
       }
@@ -150,12 +149,6 @@ final class RunningMethod extends RunningCall {
     }
     call.fail(why);
     context.cancelResult();
-  }
-
-  /** A virtual thread in {@code Future.await} has given up its context, which an interrupt would leave stuck. */
-  private static boolean isSuspended(Thread thread) {
-    return thread.getClass().getName().endsWith("VirtualThread") && Stream.of(thread.getStackTrace())
-        .anyMatch(frame -> frame.getClassName().startsWith("io.vertx.core.") && frame.getMethodName().equals("await"));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.holdfast.system.LogBackend;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.MDC;
 
@@ -82,6 +83,12 @@ public final class OperationContext {
     if (context != null) {
       Cancellation.run(context);
     }
+  }
+
+  /** A virtual thread in {@code Future.await} has given up its context, which an interrupt would leave stuck. */
+  public static boolean isSuspended(Thread thread) {
+    return thread.getClass().getName().endsWith("VirtualThread") && Stream.of(thread.getStackTrace())
+        .anyMatch(frame -> frame.getClassName().startsWith("io.vertx.core.") && frame.getMethodName().equals("await"));
   }
 
   /** Runs this thread in the operation. @return ends that */

@@ -3,14 +3,11 @@ package io.holdfast.object.reference;
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
-import io.holdfast.model.Names;
 import io.holdfast.model.reference.ListenerType;
-import io.holdfast.model.reference.PassedRights;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RemoteTypes;
-import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.RefValue;
 import java.util.stream.Stream;
 
@@ -37,9 +34,9 @@ final class InstanceScope extends ReferenceScope {
     boolean listens = RemoteTypes.isListener(raw);
     boolean getsItems = listens && PushedMailbox.isQueue(reference)
         && !(RemoteTypes.returnsFutures(raw) && ListenerType.of(type).methods().contains("put"));
-    if (call != null && call.rights() != PassedRights.ALL) {
-      (getsItems ? Stream.of("put") : RemoteTypes.methods(raw).map(each -> Names.snakeCase(each.getName())))
-          .forEach(each -> call.rights().require(reference.name(), each, ObjectOperations.MODEL.find(each) == null));
+    if (call != null) {
+      ProxyRights.requireRights(call, reference,
+          getsItems ? Stream.of("put") : ProxyRights.operationsOf(raw));
     }
     Object own = of.instanceOf(reference);
     return raw.isInstance(own) ? own : getsItems || listens && !RemoteTypes.returnsFutures(raw)

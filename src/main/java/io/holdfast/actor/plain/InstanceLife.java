@@ -1,0 +1,233 @@
+package io.holdfast.actor.plain;
+
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.object.instance.KeyedInstance;
+import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/**
+ * One instance of a key, from its first call until a call fails or the key leaves the heap. It has a context of its
+ * own, so that the keys do not wait for each other on workers. All of the user's code runs there.
+ */
+final class InstanceLife {
+  final ContextInternal context;
+  final boolean isOnLoop;
+  final ProxyScope scope;
+  /** A state that no call has made, while the actor lacks it; else null. */
+  final AtomicReference<StateSet> unstored;
+  /** The call that has begun and not ended; else null. Set on the actor's loop. */
+  volatile PerKeyTurn turn;
+  private final PerKeyClass type;
+  private final ActorSite home;
+  private final OwnHandlers handlers; // null without a deployment
+  private final Promise<Void> retired = Promise.promise();
+  private boolean isRetiring; // on the actor's loop
+  private volatile boolean isWatched;
+  // on its context
+  private KeyedInstance instance; // null until the factory has returned
+  private boolean isIntact; // it has the state that was last read, unless something has changed it outside a call
+  private boolean hasChangedOutsideCall;
+  private DictValue first; // the state of a key that has none stored
+
+  InstanceLife(PerKeyClass type, ActorSite home, StateSet unstored) {
+    this.type = type;
+    this.home = home;
+    this.unstored = new AtomicReference<>(unstored);
+    scope = new ProxyScope(type, home.name(), this::target, null);
+    ContextInternal deployment = type.deployment.context();
+    isOnLoop = deployment == null || deployment.isEventLoopContext();
+    handlers = deployment == null ? null : new OwnHandlers(deployment.closeFuture(), type.recipe.type());
+    context = deployment == null ? home.clock().context() : deployment.toBuilder()
+        .withThreadingModel(deployment.threadingModel()).withEventLoop(home.clock().context().nettyEventLoop())
+        .withCloseFuture(handlers).withWorkerPool(isOnLoop ? type.gatedWorkers : deployment.workerPool()).build();
+  }
+
+  /** Runs the task on its context, behind what is queued there. Callable from any thread. */
+  void execute(Runnable task) {
+    if (handlers == null) {
+      home.run(task);
+    } else {
+      context.runOnContext(there -> task.run());
+    }
+  }
+
+  /** The same Future, which completes on its context when the callbacks of the user's code have run. */
+  <T> Future<T> afterCallbacks(Future<T> returned) {
+    return CallbackOrder.afterCallbacks(returned, this::execute);
+  }
+
+  boolean isWatched() {
+    return isWatched;
+  }
+
+  // ---------------------------------------------------------------- on its context
+
+  Object target() {
+    return instance == null ? null : instance.instance();
+  }
+
+  /** Returns the instance for a call. @param stored null if the key has no state */
+  Object begin(StateSet stored, boolean reads) {
+    if (instance == null) {
+      StateSet carried = unstored.get();
+      make(carried != null ? carried : stored);
+    } else if (isWatched) {
+      lookForChange();
+    }
+    isIntact = reads;
+    return instance.instance();
+  }
+
+  private void make(StateSet stored) {
+    instance = newInstance();
+    DictValue changed = stored == null ? instance.begin() : restore(stored);
+    DictValue hooked = instance.runHooks();
+    changed = hooked != null ? hooked : changed;
+    if (stored == null) {
+      first = changed;
+    } else if (changed != null) { // a new field may have a random value, which a read would show
+      unstored.set(stateOf(instance, changed));
+    }
+    type.tellFields(instance);
+    isWatched = type.watches(instance);
+  }
+
+  private DictValue restore(StateSet stored) {
+    try {
+      return instance.restore(stored.version() - 1, stored.state());
+    } catch (Unavailable unfit) {
+      home.stateIsUnfit(unfit.getMessage());
+      throw new Unavailable("'" + home.name() + "' cannot be used at this host: " + unfit.getMessage());
+    }
+  }
+
+  private KeyedInstance newInstance() {
+    return new KeyedInstance(type.recipe.forKey(home.key()), type.layoutsOf(home.clock()), scope, type::warn);
+  }
+
+  /** Makes a further instance for a look at its state. It gets no call, and no hook runs. */
+  <T> T withSpare(Function<KeyedInstance, T> look) {
+    KeyedInstance spare = newInstance();
+    try {
+      return look.apply(spare);
+    } finally {
+      spare.close();
+    }
+  }
+
+  static StateSet stateOf(KeyedInstance instance, DictValue state) {
+    return state == null ? null : new StateSet(instance.version() + 1, state);
+  }
+
+  /** Why the call that has just run must not end; null if it may. */
+  String refusalOfEnd() {
+    return handlers == null ? null : handlers.refusal();
+  }
+
+  /** Returns the state after a call that may write; null if nothing has to be stored. */
+  StateSet changedByCall() {
+    DictValue changed = instance.changed();
+    if (changed == null && first != null && !isWhatFactoryMakes(first)) {
+      changed = first;
+    }
+    first = null;
+    isIntact = true;
+    return stateOf(instance, changed);
+  }
+
+  /** If the next instance would begin otherwise, as with a random id, the call's answer depends on this one. */
+  private boolean isWhatFactoryMakes(DictValue state) {
+    return Arrays.equals(ValueJson.toBytes(state), ValueJson.toBytes(withSpare(KeyedInstance::begin)));
+  }
+
+  /** Notes a change that no call has made, as {@link #unstored}. */
+  void lookForChange() {
+    try {
+      DictValue changed = instance != null && isIntact ? instance.changedWithoutCall() : null;
+      if (changed == null) {
+        return;
+      }
+      first = null;
+      unstored.set(stateOf(instance, changed));
+    } catch (HoldfastException unread) {
+      // Another thread may be in the middle of its change. If the state stays so, the next call that writes fails.
+    }
+    hasChangedOutsideCall = true;
+    type.changedOutsideCall(false);
+  }
+
+  private void close(boolean looks) {
+    try {
+      if (looks && instance != null && isIntact
+          && (hasChangedOutsideCall && unstored.get() != null || instance.changedWithoutCall() != null)) {
+        type.changedOutsideCall(true);
+      }
+    } catch (HoldfastException halfChanged) {
+      type.changedOutsideCall(true);
+    }
+    isIntact = false;
+    if (instance != null) {
+      instance.close();
+    }
+    if (handlers != null) {
+      handlers.endAll();
+    }
+    type.lives.remove(this);
+    retired.tryComplete();
+  }
+
+  // ---------------------------------------------------------------- its end
+
+  /**
+   * Closes the instance. On the actor's loop.
+   *
+   * @param looks whether to report a change that is lost with it
+   */
+  void retire(boolean looks) {
+    if (isRetiring) {
+      return;
+    }
+    isRetiring = true;
+    isWatched = false;
+    if (!type.lives.contains(this)) {
+      retired.tryComplete();
+    } else if (!isOnLoop) {
+      execute(() -> close(looks));
+    } else if (context == null) {
+      close(looks);
+    } else {
+      context.dispatch(() -> close(looks));
+    }
+  }
+
+  /** The class was undeployed, so a call that runs retires the instance when it ends. Callable from any thread. */
+  Future<Void> retireWhenIdle() {
+    home.run(() -> {
+      if (turn == null) {
+        retire(true);
+      }
+    });
+    return retired.future();
+  }
+
+  /** The same, but a call that runs fails. */
+  Future<Void> retireNow() {
+    home.run(() -> {
+      if (turn != null) {
+        turn.fail(new Unavailable("the class of '" + home.name() + "' was undeployed during the call, and nothing of "
+            + "the call is stored; repeat it"));
+      }
+    });
+    return retireWhenIdle();
+  }
+}

@@ -1,0 +1,199 @@
+package io.holdfast.actor.plain;
+
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.ClassVersion;
+import io.holdfast.actor.code.ValueBatch;
+import io.holdfast.actor.code.ValueBatch.ConvertedValue;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.host.objects.PerKeyDeployment;
+import io.holdfast.model.Call;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.binding.schemas.ClassRevision;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.instance.KeyedInstance;
+import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.instance.StateLayouts;
+import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.object.loop.Loop;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Warnings;
+import io.holdfast.types.pool.ActorRules;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.WorkerPool;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A plain class that is deployed with {@code perKey}. It has no schema, so its states are read as they are stored. */
+@ApiStatus.Internal
+public final class PerKeyClass implements ActorClass {
+  private static final Logger log = LoggerFactory.getLogger(PerKeyClass.class);
+  /** How long the running calls get at an undeployment, and then again the instances to close. */
+  private static final long FAREWELL_MS = 5_000;
+  /** So many instances are watched in any case, which includes all that a developer tries. */
+  private static final int FIRST_INSTANCES = 100;
+
+  final PerKeyDeployment deployment;
+  final Recipe recipe;
+  /** The lives that have an instance, or are about to make one. */
+  final Set<InstanceLife> lives = ConcurrentHashMap.newKeySet();
+  /** For the blocking code of methods that run on event loops; null without a deployment. */
+  final WorkerPool gatedWorkers;
+  private final ObjectType type;
+  private final ActorRules rules;
+  private final ClassRevision revision;
+  private final Warnings warnings = new Warnings();
+  private final Map<Loop, StateLayouts> layouts = new ConcurrentHashMap<>();
+  private final AtomicInteger watched = new AtomicInteger();
+  private final AtomicBoolean hasToldFields = new AtomicBoolean();
+  private volatile boolean changesOutsideCalls;
+  private volatile boolean isUndeployed;
+
+  /** Reads the class, which an event loop must not. @throws IllegalArgumentException if it cannot work */
+  public PerKeyClass(PerKeyDeployment deployment) {
+    this.deployment = deployment;
+    recipe = deployment.recipe();
+    PerKeyRules.check(recipe, deployment.model()).ifPresent(this::warn);
+    gatedWorkers = deployment.context() == null ? null
+        : CallbackOrder.startingAfterCaller(deployment.context().workerPool());
+    type = FactObject.STORED.withModel(deployment.model());
+    rules = new ActorRules(false, Optional.of(deployment.rules().timeLimitMs()).filter(ms -> ms > 0), Optional.empty(),
+        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty());
+    ClassRevision ofForm = recipe.declaredForm().map(StateModel::revision).orElse(ClassRevision.NONE);
+    revision = new ClassRevision(ofForm.version() + 1, ofForm.components());
+  }
+
+  @Override
+  public ObjectType type() {
+    return type;
+  }
+
+  @Override
+  public ActorRules rules() {
+    return rules;
+  }
+
+  @Override
+  public Warnings warnings() {
+    return warnings;
+  }
+
+  @Override
+  public Optional<ClassSchema> schema() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean checksStates() {
+    return true;
+  }
+
+  @Override
+  public ActorCode codeFor(ActorSite actor) {
+    return new PerKeyCode(this, actor);
+  }
+
+  @Override
+  public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
+    return Future.succeededFuture(new ClassVersion(revision.version(), false, null));
+  }
+
+  @Override
+  public Future<List<ConvertedValue>> convert(ValueBatch batch, ActorClasses classes, Consumer<Call> router,
+      Clock clock, boolean waits, long deadlineMs) {
+    return Future.succeededFuture(batch.values().stream().map(each -> ConvertedValue.failed("a class that is deployed "
+        + "with perKey converts no states for readers")).toList());
+  }
+
+  @Override
+  public Optional<ClassRevision> revision() {
+    return Optional.of(revision);
+  }
+
+  @Override
+  public Future<?> undeployed() {
+    isUndeployed = true;
+    return atMost(lives.stream().map(InstanceLife::retireWhenIdle).toList())
+        .compose(over -> atMost(lives.stream().map(InstanceLife::retireNow).toList()));
+  }
+
+  private Future<Void> atMost(List<Future<Void>> steps) {
+    Promise<Void> over = Promise.promise();
+    if (deployment.context() == null || steps.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    long timer = deployment.context().setTimer(FAREWELL_MS, late -> over.tryComplete());
+    Future.join(steps).onComplete(done -> {
+      deployment.context().owner().cancelTimer(timer);
+      over.tryComplete();
+    });
+    return over.future();
+  }
+
+  // ---------------------------------------------------------------- for its instances; on any thread
+
+  boolean isUndeployed() {
+    return isUndeployed;
+  }
+
+  /** Each event loop has its own, so that their locks are free unless the methods run on workers. */
+  StateLayouts layoutsOf(Loop loop) {
+    return layouts.computeIfAbsent(loop, first -> new StateLayouts());
+  }
+
+  /** Tells the author of the class what a restored instance has shown. */
+  void tellFields(KeyedInstance restored) {
+    if (!hasToldFields.get() && !hasToldFields.getAndSet(true) && !restored.leftOut().isEmpty()) {
+      log.info("'{}/*' does not store these fields, which come from its factory: {}", name(),
+          String.join(", ", restored.leftOut()));
+    }
+    if (!restored.unknown().isEmpty()) {
+      warn("it has stored fields that its class lacks, and keeps them: " + String.join(", ", restored.unknown())
+          + ". If you have renamed one, mark it @Formerly");
+    }
+  }
+
+  /** Whether to look for changes between its calls. A class needs a dependency, or static code, to make one. */
+  boolean watches(KeyedInstance instance) {
+    return changesOutsideCalls || !instance.leftOut().isEmpty()
+        || watched.get() < FIRST_INSTANCES && watched.incrementAndGet() <= FIRST_INSTANCES;
+  }
+
+  void changedOutsideCall(boolean isLost) {
+    changesOutsideCalls = true;
+    report("its fields have changed outside a call, or in a method that is declared as reading. " + (isLost
+        ? "The instance has ended before that was stored, so the change is lost"
+        : "Such a change is stored late, and is lost if the object leaves the heap first")
+        + ". Let the method return a Future that completes after the change, or let the callback call the object");
+  }
+
+  /** Leaves room for the two warnings of {@link #changedOutsideCall}. */
+  void warn(String sentence) {
+    if (warnings.list().size() < Warnings.MOST - 2) {
+      report(sentence);
+    }
+  }
+
+  private void report(String sentence) {
+    warnings.add("'" + recipe.name() + "/*': " + sentence + ".");
+  }
+
+  @Override
+  public String toString() {
+    return recipe.type().getName();
+  }
+}

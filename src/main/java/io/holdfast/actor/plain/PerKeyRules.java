@@ -1,0 +1,63 @@
+package io.holdfast.actor.plain;
+
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.fields.CalledMethods;
+import io.holdfast.model.reference.ReferenceForms;
+import io.holdfast.model.reference.RemoteTypes;
+import io.holdfast.object.instance.Recipe;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a class cannot do if its instances leave the heap between calls. */
+@ApiStatus.Internal
+public final class PerKeyRules {
+  static final String USE_TOPIC = "Publish its events to a topic instead (docs/durable-objects.md)";
+  static final String USE_SCHEDULE = "Let a schedule call the object at that time instead (docs/durable-objects.md)";
+  private static final Pattern TIMER = Pattern.compile("io\\.vertx\\.[\\w.]*Vertx\\.set(Timer|Periodic)"
+      + "|java\\.util\\.(Timer|concurrent\\.Scheduled\\w*Executor\\w*)\\.schedule\\w*");
+
+  private PerKeyRules() {
+  }
+
+  /**
+   * Checks a class before it has run.
+   *
+   * @return a warning, if it has timers that may be right
+   * @throws IllegalArgumentException if it cannot work
+   */
+  public static Optional<String> check(Recipe recipe, TypeModel model) {
+    if (!ActorNames.TYPE.matcher(recipe.name()).matches()) {
+      throw new IllegalArgumentException("perKey cannot have the name '" + recipe.name() + "'; use up to 100 "
+          + "lower-case letters, digits and underscores, a letter first");
+    }
+    List<OperationModel> methods = model.operations().stream()
+        .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream()))
+        .filter(each -> each.plain() != null).toList();
+    methods.stream().filter(PerKeyRules::takesListener).findFirst().ifPresent(each -> {
+      throw new IllegalArgumentException(recipe.type().getName() + "." + each.method().getName() + " takes a "
+          + "listener, which an object of perKey would lose when it is idle. " + USE_TOPIC + ", and name the other "
+          + "methods in perKey");
+    });
+    Optional<String> timer = CalledMethods.of(recipe.type()).filter(TIMER.asMatchPredicate()).findFirst()
+        .map(method -> "calls " + method.replaceFirst("^.*\\.(\\w+\\.\\w+)$", "$1"));
+    if (timer.isPresent() && methods.stream().allMatch(each -> each.plain().shape().future() == null)) {
+      throw new IllegalArgumentException(recipe.type().getName() + " " + timer.get() + ", but an object of perKey "
+          + "would lose its timers when it is idle. " + USE_SCHEDULE);
+    }
+    // A method that returns a Future may rightly wait for its timer.
+    return timer.filter(found -> !found.contains("Vertx.")).map(found -> "its class " + found + ". A timer that "
+        + "outlasts its call may fire when the instance has ended. " + USE_SCHEDULE);
+  }
+
+  /** An interface whose methods return Futures may also stand for a shared object, which is stored. */
+  private static boolean takesListener(OperationModel method) {
+    return method.parameters().stream().map(each -> ReferenceForms.listenerOf(each.conversion()))
+        .filter(Objects::nonNull).anyMatch(type -> !RemoteTypes.returnsFutures(type.getRawClass()));
+  }
+}

@@ -1,0 +1,176 @@
+package io.holdfast.actor.plain;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.ActorCode.CodeTurn;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.binding.ResultLimit;
+import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.reference.ReferenceScope;
+import io.holdfast.object.loop.OperationContext;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Optional;
+
+/** One call of a plain class's method. It begins and ends on the actor's loop, and runs on the instance's context. */
+final class PerKeyTurn implements CodeTurn {
+  private final PerKeyCode code;
+  private final InstanceLife life;
+  private final Activation activation;
+  private final OperationModel operation;
+  private final StateSet stored;
+  private Promise<Value> outcome; // null unless it is awaited
+  // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
+  private StateSet changed;
+  private boolean hasThrown;
+  private volatile boolean hasFinished;
+  // guarded by this, so that no interrupt reaches the thread's next task
+  private Thread thread;
+  private boolean isOver;
+
+  PerKeyTurn(PerKeyCode code, InstanceLife life, Activation activation) {
+    this.code = code;
+    this.life = life;
+    this.activation = activation;
+    operation = activation.operation();
+    stored = code.home.data().state();
+  }
+
+  @Override
+  public Future<?> run() {
+    Future<Value> result = life.isOnLoop ? callMethod() : Future.future(done -> life.execute(() -> onWorker(done)));
+    if (result.isComplete()) {
+      return result;
+    }
+    outcome = Promise.promise();
+    result.onComplete(outcome::tryComplete, outcome::tryFail);
+    return outcome.future();
+  }
+
+  private void onWorker(Promise<Value> done) {
+    synchronized (this) {
+      if (isOver) {
+        return;
+      }
+      thread = Thread.currentThread();
+    }
+    Runnable leave = activation.context().enter();
+    Future<Value> result = callMethod();
+    leave.run();
+    synchronized (this) {
+      thread = null;
+      if (isOver) {
+        Thread.interrupted();
+      }
+    }
+    result.onComplete(done);
+  }
+
+  private Future<Value> callMethod() {
+    Object target;
+    try {
+      target = life.begin(stored, operation.reads());
+    } catch (Throwable unmade) {
+      return Future.failedFuture(unmade);
+    }
+    ReferenceScope scope = !operation.plain().takesReferences() ? life.scope
+        : new ProxyScope(code.type, code.home.name(), life::target, activation.call());
+    Future<?> returned;
+    try {
+      Object result = operation.run(target, activation.call().arguments(), scope);
+      returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
+    } catch (Throwable thrown) {
+      returned = Future.failedFuture(thrown);
+    }
+    return returned.compose(result -> Future.succeededFuture(finish(result)), thrown -> {
+      hasThrown = true;
+      hasFinished = true;
+      return Future.failedFuture(thrown);
+    });
+  }
+
+  /** The result may be a part of the instance, so it is converted on its context, as the state is. */
+  private Value finish(Object result) {
+    String refusal = life.refusalOfEnd();
+    if (refusal != null) {
+      throw new Failed("TypeError", activation.call() + " had no effect: " + refusal);
+    }
+    Value value = valueOf(result);
+    changed = operation.reads() ? null : life.changedByCall();
+    hasFinished = true;
+    return value;
+  }
+
+  private Value valueOf(Object result) {
+    try {
+      return result == PlainMethod.ITSELF ? life.scope.own()
+          : result == null || result instanceof Number || result instanceof String ? operation.resultValue(result)
+          : life.scope.apply(() -> operation.resultValue(result));
+    } catch (ResultLimit.Oversized e) {
+      throw e.afterUndoOf(operation.name());
+    } catch (RuntimeException | StackOverflowError e) {
+      throw new Failed("TypeError", operation.name() + " gave a result that has no value: " + e.getMessage()
+          + ". The operation had no effect");
+    }
+  }
+
+  @Override
+  public List<ActorFact> facts(Object result) {
+    StateSet state = changed != null || activation.onlyReads() ? changed : life.unstored.get();
+    if (state != null) {
+      activation.effects().store(state, SortedParts.NONE);
+    }
+    return activation.effects().facts();
+  }
+
+  @Override
+  public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
+    throw new IllegalStateException("a class that is deployed with perKey handles no refusals");
+  }
+
+  /** Ends a call that is awaited. */
+  void fail(HoldfastException why) {
+    if (outcome != null) {
+      outcome.tryFail(why);
+    }
+  }
+
+  @Override
+  public void end(boolean tookEffect) {
+    if (!hasFinished) {
+      cutOff();
+    } else if (tookEffect && !activation.onlyReads()) {
+      life.unstored.set(null);
+    }
+    code.ended(tookEffect || hasFinished && operation.reads() && life.refusalOfEnd() == null);
+  }
+
+  private void cutOff() {
+    synchronized (this) {
+      isOver = true;
+      if (thread != null && !OperationContext.isSuspended(thread)) {
+        thread.interrupt();
+      }
+    }
+    activation.context().cancelResult();
+  }
+
+  /** Only the method's own exception is an answer. A factory may succeed at the next attempt. */
+  @Override
+  public boolean leavesKeyFree(HoldfastException failure) {
+    return !hasFinished || !hasThrown;
+  }
+
+  @Override
+  public Optional<Long> suspectedCode(HoldfastException failure) {
+    return Optional.empty();
+  }
+}
