@@ -90,7 +90,7 @@ public final class JournalOptions {
 
   /**
    * Sets how many bytes may wait for the disk; default 64 MiB. While more are waiting, calls that write
-   * fail with {@code Unavailable}.
+   * fail with {@code Unavailable}. Objects that write much hold back their own calls long before that.
    */
   public JournalOptions setWaitingBytes(long waitingBytes) {
     this.waitingBytes = OptionRange.atLeast(1, "'waitingBytes'", waitingBytes);

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.CommonFact;
+import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.journal.format.TurnStamp;
@@ -498,14 +499,18 @@ public final class Turn {
   private Future<Void> append() {
     TurnRecord record = record();
     forgetFacts();
-    Future<Void> kept;
-    try {
-      kept = live.host.journal().append(record, live.host.replyContext());
-    } catch (RuntimeException | Error e) {
-      kept = Future.failedFuture(e);
-    }
+    Future<Void> kept = append(record);
     appended(record, kept);
     return kept;
+  }
+
+  /** Gives the record to the journal. It counts for this object's share of the log. */
+  public Future<Void> append(JournalRecord record) {
+    try {
+      return live.host.journal().append(record, turns.share());
+    } catch (RuntimeException | Error e) {
+      return Future.failedFuture(e);
+    }
   }
 
   /** What the journal has to keep of the turn; null for nothing. */

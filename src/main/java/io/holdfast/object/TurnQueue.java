@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
+import io.holdfast.journal.write.LogShare;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.Sender;
@@ -29,15 +30,18 @@ import java.util.stream.Stream;
 /**
  * Lets one turn of an object run at a time. While one runs, or while the {@code Future} of a plain class or the disk
  * is awaited, the next ones wait here in the order in which they came. They also wait when a user's code has used up
- * its {@link TimeSlice}, until the others on the event loop have had theirs.
+ * its {@link TimeSlice}, until the others on the event loop have had theirs. And calls wait while the object has
+ * more than its {@link LogShare}, until the log has room.
  */
 final class TurnQueue {
   /** Turns run in a row before others on the same event loop get theirs. */
   private static final int TURNS_IN_A_ROW = 256;
   /** Most waits for the disk are shorter, and not worth a timer for the deadline of each queued call. */
   private static final int USUAL_DISK_MS = 50;
-  /** While the object gives way, the deadlines of its queued calls are checked so often. */
+  /** While the object gives way or awaits the log, the deadlines of its queued calls are checked so often. */
   private static final int SWEEP_MS = 100;
+  /** For so long the log keeps room for a call that answers later. Other large writers may be waiting for it. */
+  private static final int RESERVED_MS = 20;
   private static final int GIVEN_UP_PART = 8;
   private static final long NOT_QUEUED = Long.MIN_VALUE;
 
@@ -56,6 +60,10 @@ final class TurnQueue {
   private boolean turning;
   private boolean resumes;
   private boolean awaitsDisk;
+  private LogShare share; // null before the first record
+  private Clock.Timer logTimer; // of the wait for the log, or of the turn that it has given; null before the first
+  private boolean awaitsLog;
+  private boolean isBehindLog; // the queue has not been empty since a wait for the log
   private boolean isFrozen;
   private Predicate<Call> passes; // null unless it is paused
   private Call pending; // a class's Future is awaited: nothing else may run
@@ -73,7 +81,7 @@ final class TurnQueue {
 
   /** Whether a turn must wait for its own. */
   boolean isBusy() {
-    return turning || resumes || isHeld();
+    return turning || resumes || awaitsLog || isHeld();
   }
 
   /** Whether a turn has begun that goes on, or runs again, later; or the object is frozen. */
@@ -109,7 +117,7 @@ final class TurnQueue {
 
   /** Runs the call, or queues it. It is refused if there is no room, or if it would wait for ever. */
   void call(Call call) {
-    if (!isBusy() && passes == null && !mustGiveWay()) {
+    if (!isBusy() && passes == null && !mustGiveWay() && !mustAwaitLog()) {
       begin();
       runTimed(call);
       drain();
@@ -120,7 +128,8 @@ final class TurnQueue {
     Load its = Load.of(call.arguments());
     HoldfastException full = lackOfRoom(call, its);
     // A quick object is behind only because it gives way, and must not refuse a burst for that.
-    boolean catchesUp = full != null && !turning && !isHeld() && !isPaused() && slice != null && !slice.isSlow();
+    boolean catchesUp = full != null && !turning && !isHeld() && !isPaused() && slice != null && !slice.isSlow()
+        && !mustAwaitLog();
     if (full != null && !catchesUp) {
       call.fail(refusals.apply(call, full));
       return;
@@ -156,7 +165,8 @@ final class TurnQueue {
 
   private HoldfastException lackOfRoom(Call call, Load its) {
     ObjectLimits limits = live.host.limits();
-    if (size() - givenUp >= limits.getQueuedCalls() && (slice == null || turning || isHeld() || isPaused())) {
+    boolean onlyGivesWay = (slice != null || isBehindLog) && !turning && !isHeld() && !isPaused();
+    if (size() - givenUp >= limits.getQueuedCalls() && !onlyGivesWay) {
       return new Unavailable("'" + live.name + "' has " + (size() - givenUp) + " queued calls, the limit; try again "
           + "later");
     }
@@ -170,6 +180,9 @@ final class TurnQueue {
   }
 
   private void runTimed(Call call) {
+    if (share != null) {
+      share.callBegins();
+    }
     if (slice == null) {
       runner.accept(call);
     } else {
@@ -191,6 +204,66 @@ final class TurnQueue {
 
   private boolean mustGiveWay() {
     return slice != null && slice.isOver() && !live.hasEnded() && live.host.codeContext() != null;
+  }
+
+  /** The context for the object's records. */
+  LogShare share() {
+    if (share == null) {
+      share = new LogShare(live.host.replyContext(), () -> live.host.run(this::resumeAfterLog));
+    }
+    return share;
+  }
+
+  /** The few calls that pass a pause do not wait, because a hand-over waits for them. */
+  private boolean mustAwaitLog() {
+    return awaitsLog || share != null && !share.mayWrite() && passes == null && !live.hasEnded();
+  }
+
+  private void awaitLog() {
+    if (!awaitsLog) {
+      awaitsLog = true;
+      isBehindLog = true;
+      sweepWhileAwaitingLog();
+      share.await();
+    }
+  }
+
+  private void sweepWhileAwaitingLog() {
+    setLogTimer(live.host.clock().after(SWEEP_MS, () -> {
+      sweepWhileAwaitingLog();
+      sweep();
+    }));
+  }
+
+  private void setLogTimer(Clock.Timer next) {
+    if (logTimer != null) {
+      logTimer.stop();
+    }
+    logTimer = next;
+  }
+
+  private void resumeAfterLog() {
+    if (!share.takeTurn()) {
+      return;
+    }
+    awaitsLog = false;
+    setLogTimer(null);
+    begin();
+    sweep();
+    drain();
+    if (!awaitsLog && isHeld()) {
+      setLogTimer(live.host.clock().after(RESERVED_MS, share::leave));
+    } else if (!awaitsLog) {
+      share.leave();
+    }
+  }
+
+  private void stopAwaitingLog() {
+    if (share != null) {
+      awaitsLog = false;
+      setLogTimer(null);
+      share.leave();
+    }
   }
 
   /** Runs the turn, or queues it. */
@@ -219,6 +292,9 @@ final class TurnQueue {
       if (left-- == 0 && !live.hasEnded() || mustGiveWay()) {
         drainLater();
         break;
+      } else if (queued.peek() instanceof QueuedCall first && !first.hasLeft && mustAwaitLog()) {
+        awaitLog();
+        break;
       }
       Runnable next = passes == null ? queued.poll() : pollPassing();
       if (next == null) {
@@ -229,6 +305,7 @@ final class TurnQueue {
     if (queued != null && queued.isEmpty()) {
       queued = null;
       numbered = null;
+      isBehindLog = false;
     }
     turning = false;
   }
@@ -247,13 +324,17 @@ final class TurnQueue {
   }
 
   private void resumeWithNewSlice() {
+    sweep();
+    resumes = false;
+    runSlice();
+  }
+
+  private void sweep() {
     long nowMs = live.host.clock().nowMs();
     if (nowMs - SWEEP_MS >= sweptMs) {
       sweptMs = nowMs;
       queuedCalls().filter(waiting -> waiting.call.deadlineMs() <= nowMs).toList().forEach(QueuedCall::timeOut);
     }
-    resumes = false;
-    runSlice();
   }
 
   private void runSlice() {
@@ -305,6 +386,7 @@ final class TurnQueue {
   void pause(Predicate<Call> passing) {
     passes = passing;
     if (passing != null) {
+      stopAwaitingLog();
       queuedCalls().toList().forEach(this::holdOrPass);
     }
     if (!isBusy()) {
@@ -431,6 +513,7 @@ final class TurnQueue {
     awaitsDisk = false;
     isFrozen = false;
     passes = null;
+    stopAwaitingLog();
     if (queued != null && !turning) {
       turning = true;
       drain();

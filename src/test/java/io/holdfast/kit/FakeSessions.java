@@ -46,7 +46,7 @@ public final class FakeSessions implements SessionLedger {
     return !members.getOrDefault(session, Set.of()).isEmpty();
   }
 
-  void end(String session) {
+  public void end(String session) {
     ended.add(session);
     Set<Member> enlisted = members.remove(session);
     if (enlisted != null) {

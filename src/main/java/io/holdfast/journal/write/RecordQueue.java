@@ -51,6 +51,8 @@ public final class RecordQueue {
     private final Promise<Void> kept = Promise.promise();
     private final ReplyContext context;
     private final WhenFull whenFull;
+    private int ofShare; // the size of the whole record, if its context is a share
+    private boolean exceedsShare;
     private HoldfastException failure; // null unless storing it failed; set before the task runs
 
     private Pending(byte[] record, ReplyContext context, WhenFull whenFull) {
@@ -61,6 +63,9 @@ public final class RecordQueue {
 
     @Override
     public void run() {
+      if (context instanceof LogShare share) {
+        share.kept(ofShare);
+      }
       if (failure == null) {
         kept.complete();
       } else {
@@ -74,6 +79,7 @@ public final class RecordQueue {
     private final List<Pending> records;
     private final int bytes; // of the records
     private final long beganNs = System.nanoTime();
+    private long excess; // of the records that exceed their shares
     private byte[] entry; // built outside the lock, before it is submitted
 
     private Batch(List<Pending> records, int bytes) {
@@ -85,6 +91,7 @@ public final class RecordQueue {
       int length = 0;
       for (Pending one : records) {
         length += Entry.withLength(one.record);
+        excess += one.exceedsShare ? one.ofShare : 0;
       }
       RecordOutput out = Entry.begin(length, term, head);
       records.forEach(one -> Entry.record(out, one.record));
@@ -119,6 +126,7 @@ public final class RecordQueue {
       }
       try {
         answer(records, null);
+        largeWriters.kept(excess);
         if (awaited != null) {
           awaited.complete();
         }
@@ -136,6 +144,7 @@ public final class RecordQueue {
   private final long term;
   private final LogHead head;
   private final long mostWaitingBytes;
+  private final LargeWriters largeWriters;
 
   // guarded by this
   private final Deque<Pending> waiting = new ArrayDeque<>();
@@ -169,8 +178,10 @@ public final class RecordQueue {
     this.term = term;
     this.head = head;
     this.mostWaitingBytes = mostWaitingBytes;
+    largeWriters = new LargeWriters(mostWaitingBytes, () -> !isOpen() || isStuck());
   }
 
+  /** @param context a {@link LogShare} if the record counts for one */
   public Future<Void> append(byte[] record, ReplyContext context) {
     return append(record, context, WhenFull.WAITS);
   }
@@ -192,6 +203,10 @@ public final class RecordQueue {
         add(new Pending(part, Runnable::run, WhenFull.WAITS));
       }
       add(pending);
+      if (context instanceof LogShare share) {
+        pending.ofShare = record.length;
+        pending.exceedsShare = share.appended(largeWriters, record.length);
+      }
       ask = !draining && onItsWay == null && (!noRoom || whenFull != WhenFull.WAITS)
           && !asking.contains(Thread.currentThread());
       if (ask) {
@@ -344,6 +359,7 @@ public final class RecordQueue {
       }
     }
     answer(barriers, null);
+    largeWriters.wakeIfStopped();
     return next;
   }
 
@@ -400,6 +416,7 @@ public final class RecordQueue {
     }
     answer(perhaps, new Unknown("the call may have run: " + why));
     answer(never, new Unavailable("the call did not run: " + why));
+    largeWriters.wakeIfStopped();
     return true;
   }
 

@@ -87,11 +87,7 @@ public final class BatchMember {
 
   /** Gives records of this object and others to the journal. */
   Future<Void> append(JournalRecord record) {
-    try {
-      return live.host.journal().append(record, live.host.replyContext());
-    } catch (RuntimeException | Error e) {
-      return Future.failedFuture(e);
-    }
+    return turn.append(record);
   }
 
   /** Whether the caller gets something that this object has no more. As {@link #record}. */
