@@ -104,6 +104,7 @@ public final class DurableFields {
    */
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
+    limitTo(Math.max(bytes.limit, last.length + StateModel.MOST_BYTES)); // it must open, also with new fields
     if (made.hasBeans) { // the state decides which of them are data
       made = new FactoryObjects(made.root.object, layouts, beans, state);
     }

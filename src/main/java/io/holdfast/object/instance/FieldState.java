@@ -47,6 +47,7 @@ final class FieldState extends InstanceState {
       throw new Unavailable(cannot + "a StateForm has written it; implement StateForm again. Nothing is lost");
     }
     try {
+      fields.limitTo(limit.getAsInt());
       unknown = fields.restore(stored);
       return fields.changed();
     } catch (RuntimeException | LinkageError e) {
@@ -62,6 +63,7 @@ final class FieldState extends InstanceState {
   @Override
   DictValue changed() {
     try {
+      fields.limitTo(limit.getAsInt());
       return fields.changed();
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       throw cannotBeStored(e);
@@ -97,9 +99,8 @@ final class FieldState extends InstanceState {
   private HoldfastException cannotBeStored(Throwable why) {
     noteCause(why);
     String message = "the state of " + type + " cannot be stored: " + reason(why);
-    return why instanceof UnfitField unfit && unfit.isTooLarge() ? new TooLarge(message + ". Each call stores "
-        + "all fields, so keep large data in actors, one for each key (docs/actors.md)")
-        : new Failed("TypeError", message);
+    return why instanceof UnfitField unfit && unfit.isTooLarge()
+        ? new TooLarge(message + "; keep less in one object" + waysOut) : new Failed("TypeError", message);
   }
 
   /** The message of any other exception might quote the state. */

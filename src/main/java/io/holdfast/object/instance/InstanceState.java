@@ -2,10 +2,12 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.StateModel;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** How the state of one instance is read and given back. Only the thread that runs the instance uses it. */
@@ -34,6 +36,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
   private boolean wasRaced;
   /** Gives the instance its proxies and listeners back. */
   ReferenceScope scope = ReferenceScope.NONE;
+  /** The most bytes of JSON that a change may leave. It does not apply to a stored state that is taken. */
+  volatile IntSupplier limit = () -> StateModel.MOST_BYTES;
+  /** Ends the message about a state that is too large. */
+  String waysOut = "";
 
   InstanceState(Object instance) {
     type = instance.getClass();
