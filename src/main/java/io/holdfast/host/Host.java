@@ -240,12 +240,13 @@ public final class Host extends HostInternals implements Shareable {
 
   /**
    * Changes limits while the host runs: the greatest number of objects and of sessions, the longest lease, the parked
-   * and queued calls of each object, the retention of idempotency keys, and the quotas. What there is above a new limit
-   * stays. Looks at every object, so do not call it on an event loop.
+   * and queued calls of each object, the retention of idempotency keys, the size of durable objects, and the quotas.
+   * What there is above a new limit stays. Looks at every object, so do not call it on an event loop.
    */
   public void setLimits(HostOptions limits) {
     parts.options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
-        .setQueuedCalls(limits.getLimits().getQueuedCalls()).setIdempotencyMs(limits.getLimits().getIdempotencyMs());
+        .setQueuedCalls(limits.getLimits().getQueuedCalls()).setIdempotencyMs(limits.getLimits().getIdempotencyMs())
+        .setDurableBytes(limits.getLimits().getDurableBytes());
     parts.objects.setQuotas(limits.getQuotas());
     parts.extension.recount();
     parts.objects.setMaxObjects(limits.getMaxObjects());

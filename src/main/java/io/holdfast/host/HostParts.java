@@ -46,6 +46,8 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.instance.StandingInstance;
+import io.holdfast.object.instance.StateSize;
 import io.holdfast.object.loop.Time;
 import io.holdfast.object.monitor.ObjectsInUse;
 import io.holdfast.object.monitor.UnfitStates;
@@ -54,6 +56,7 @@ import io.vertx.core.Vertx;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -161,6 +164,11 @@ final class HostParts implements LocalParts {
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), () -> extension.size(),
         partition -> partitions.servicesOf(partition));
     objects.setQuotas(options.getQuotas());
+    metrics.gauge("holdfast.durable.largest.bytes", "The largest state of a durable object that runs on this host",
+        () -> objects.running().stream().map(ObjectVerticle::standing).filter(Objects::nonNull)
+            .mapToInt(StandingInstance::stateBytes).max().orElse(0));
+    metrics.gauge("holdfast.durable.limit.bytes", "The size up to which the state of a durable object may grow",
+        () -> StateSize.limitOf(options.getLimits(), journal));
     quotaExchange = new QuotaExchange(objects, directory);
     windDown = new WindDown(objects, clock, stopTime);
     standIns = new StandIns(objects, directory, platform::newId, clock);

@@ -36,6 +36,7 @@ final class ObjectMetrics {
   private final List<NamePattern> patterns;
   private final MultiGauge items;
   private final MultiGauge held;
+  private final MultiGauge stateBytes;
 
   ObjectMetrics(Host host, List<NamePattern> patterns, MeterRegistry registry) {
     this.host = host;
@@ -43,17 +44,21 @@ final class ObjectMetrics {
     items = MultiGauge.builder("holdfast.queue.items").description("Items of a queue, by state").register(registry);
     held = MultiGauge.builder("holdfast.held.seconds").description("How long an object has been held; 0 if it is free")
         .register(registry);
+    stateBytes = MultiGauge.builder("holdfast.durable.bytes").description("The size of a durable object's state")
+        .register(registry);
   }
 
   /** Looks at the objects. */
   Future<Void> update() {
     List<Row<?>> counts = new CopyOnWriteArrayList<>();
     List<Row<?>> holds = new CopyOnWriteArrayList<>();
+    List<Row<?>> sizes = new CopyOnWriteArrayList<>();
     return OwnThreads.HOST.run(host.vertx(), this::names)
-        .compose(names -> Future.join(names.stream().map(name -> look(name, counts, holds)).toList()))
+        .compose(names -> Future.join(names.stream().map(name -> look(name, counts, holds, sizes)).toList()))
         .otherwiseEmpty().map(done -> {
           items.register(counts, true);
           held.register(holds, true);
+          stateBytes.register(sizes, true);
           return null;
         });
   }
@@ -64,12 +69,14 @@ final class ObjectMetrics {
         .filter(pattern::matches).limit(MOST_OBJECTS)).distinct().limit(MOST_OBJECTS).toList();
   }
 
-  private Future<?> look(String name, List<Row<?>> counts, List<Row<?>> holds) {
+  private Future<?> look(String name, List<Row<?>> counts, List<Row<?>> holds, List<Row<?>> sizes) {
     Tags object = Tags.of("object", name);
     return Future.join(
         call(name, CommonNames.DESCRIPTION).onSuccess(details -> {
           if (details.get("leased") != null) {
             STATES.forEach((detail, state) -> counts.add(Row.of(object.and("state", state), number(details, detail))));
+          } else if (details.get("state_bytes") != null) {
+            sizes.add(Row.of(object, number(details, "state_bytes")));
           }
         }),
         call(name, "who", Value.of(1)).onSuccess(who -> {

@@ -426,14 +426,27 @@ public final class StateModel {
 
   /** @throws HoldfastException when the state is too large, unreadable, or of a strict class and would not come back */
   public Written requireStorable(Written state) {
-    int bytes = state.json == null ? 0 : state.json.length + DEPTH_IN_FACT * "[]".length();
-    if (bytes > MOST_BYTES) {
+    return requireStorable(state, MOST_BYTES, null);
+  }
+
+  /**
+   * The same with another limit.
+   *
+   * @param stored a state that is no larger than this one may exceed the limit; null for none
+   */
+  public Written requireStorable(Written state, int mostBytes, Written stored) {
+    int bytes = bytesOf(state);
+    if (bytes > mostBytes && bytes > bytesOf(stored)) {
       throw new TooLarge("the state of " + type.getName() + " has " + bytes + " bytes as JSON, and the "
-          + "limit is " + MOST_BYTES + "; keep less in one object, and large data in "
+          + "limit is " + mostBytes + "; keep less in one object, and large data in "
           + (isOfActor ? "Entries" : "a dict or list"));
     }
     requireComesBack(state, Set.of());
     return state;
+  }
+
+  private static int bytesOf(Written state) {
+    return state == null || state.json == null ? 0 : state.json.length + DEPTH_IN_FACT * "[]".length();
   }
 
   private void requireComesBack(Written written, Set<Loss> harmless) {

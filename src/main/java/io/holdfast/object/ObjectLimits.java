@@ -10,12 +10,15 @@ import io.holdfast.model.call.WaitingBytes;
  * }</pre>
  */
 public final class ObjectLimits {
+  private static final int LEAST_DURABLE_BYTES = 1 << 20;
+  private static final int MOST_DURABLE_BYTES = 16 << 20;
   private static final long YEAR_MS = 365 * 24 * 60 * 60 * 1_000L;
 
   final WaitingBytes queuedBytes = new WaitingBytes(); // of all objects with these limits, which is one host
-  private volatile int parkedCalls = 100_000; // these three may change while the host runs
+  private volatile int parkedCalls = 100_000; // these four may change while the host runs
   private volatile int queuedCalls = 100_000;
   private volatile long idempotencyMs = 24 * 60 * 60 * 1_000L;
+  private volatile int durableBytes = LEAST_DURABLE_BYTES;
   private int answersPerSession = 10_000;
   private int historyFacts = 4_096;
   private int historyBytes = 1 << 20;
@@ -30,6 +33,7 @@ public final class ObjectLimits {
     parkedCalls = other.parkedCalls;
     queuedCalls = other.queuedCalls;
     idempotencyMs = other.idempotencyMs;
+    durableBytes = other.durableBytes;
     answersPerSession = other.answersPerSession;
     setHistory(other.historyFacts, other.historyBytes, other.stateBytes);
   }
@@ -69,6 +73,25 @@ public final class ObjectLimits {
       throw new IllegalArgumentException("idempotencyMs must be from 1 to " + YEAR_MS + ", not " + idempotencyMs);
     }
     this.idempotencyMs = idempotencyMs;
+    return this;
+  }
+
+  public int getDurableBytes() {
+    return durableBytes;
+  }
+
+  /**
+   * Sets how many bytes of JSON the state of a durable object may have; default 1 MiB. An object that is already larger
+   * keeps working, but cannot grow.
+   *
+   * @throws IllegalArgumentException unless it is from 1 to 16 MiB
+   */
+  public ObjectLimits setDurableBytes(int durableBytes) {
+    if (durableBytes < LEAST_DURABLE_BYTES || durableBytes > MOST_DURABLE_BYTES) {
+      throw new IllegalArgumentException("durableBytes must be from " + LEAST_DURABLE_BYTES + " to "
+          + MOST_DURABLE_BYTES + ", not " + durableBytes);
+    }
+    this.durableBytes = durableBytes;
     return this;
   }
 

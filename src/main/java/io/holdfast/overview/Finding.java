@@ -31,6 +31,7 @@ public enum Finding {
   DROPPED(Age.AGO, "", "Dropped ", Reason.DEAD_LETTERS),
   FAILED(Age.AGO, "", "Failed ", Reason.DEAD_LETTERS),
   WILL_DROP(Age.NONE, "", "Its dead letters are near ", Reason.DEAD_LETTERS),
+  NEARLY_FULL(Age.NONE, "", "Its state has ", Reason.DEAD_LETTERS),
   DEAD_LETTERS(Age.AGO, "", "", Reason.DEAD_LETTERS),
   DISK(Age.NONE, "Host", "Disk of host |[Ii]dle actors and entries cannot ", Reason.DEAD_LETTERS,
       Reason.REFUSES_WRITES),

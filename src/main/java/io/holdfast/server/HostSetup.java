@@ -120,7 +120,7 @@ public final class HostSetup {
   HostOptions hostOptions(Settings now) {
     ObjectLimits limits = now.formerLimits().applyTo(new ObjectLimits())
         .setParkedCalls(now.count(Setting.PARKED_CALLS)).setQueuedCalls(now.count(Setting.QUEUED_CALLS))
-        .setIdempotencyMs(now.whole(Setting.IDEMPOTENCY));
+        .setIdempotencyMs(now.whole(Setting.IDEMPOTENCY)).setDurableBytes(now.count(Setting.DURABLE_BYTES));
     HostOptions options = new HostOptions();
     if (journal.durable() || now.flag(Setting.IN_MEMORY)) { // else nobody has asked for memory, and the host warns
       options.setJournal(journal);

@@ -24,7 +24,7 @@ final class SettingsReload {
   /** What applies at once. */
   static final Set<Setting> AT_ONCE = EnumSet.of(Setting.DECLARE, Setting.OBJECTS, Setting.SESSIONS,
       Setting.LONGEST_LEASE, Setting.PARKED_CALLS, Setting.QUEUED_CALLS, Setting.IDEMPOTENCY, Setting.CONNECTIONS,
-      Setting.PYTHON_CONNECTIONS, Setting.HTTP_CONNECTIONS, Setting.QUOTAS, Setting.LOG_LEVELS);
+      Setting.PYTHON_CONNECTIONS, Setting.HTTP_CONNECTIONS, Setting.QUOTAS, Setting.LOG_LEVELS, Setting.DURABLE_BYTES);
   /** These apply at once, too, unless TLS or client certificates are switched on or off. */
   private static final Set<Setting> TLS = EnumSet.of(Setting.TLS_CERTIFICATE, Setting.TLS_KEY, Setting.TLS_CLIENT_CA);
   private static final Logger log = LogLevels.logger("SettingsReload");

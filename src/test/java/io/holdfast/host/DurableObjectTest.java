@@ -143,7 +143,8 @@ class DurableObjectTest {
         objects.call("bob", "calls"), objects.call("bob", "raise", 1));
     assertThat(failureOf(calls.get(0))).isInstanceOf(Failed.class)
         .hasMessageContaining("its changes were taken back").hasMessageContaining("its field notes[] holds a");
-    assertThat(failureOf(calls.get(1))).isInstanceOf(TooLarge.class).hasMessageContaining("in actors");
+    assertThat(failureOf(calls.get(1))).isInstanceOf(TooLarge.class).hasMessageContaining("SharedVerticle.perKey")
+        .hasMessageContaining("limits.durableBytes");
     assertThat(List.of(await(calls.get(2)), await(calls.get(3)))).containsExactly(Value.of(0), Value.of(1002));
   }
 

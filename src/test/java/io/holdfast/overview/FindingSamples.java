@@ -37,6 +37,7 @@ public final class FindingSamples {
       case DROPPED -> Stream.of(loss(Loss.Outcome.DROPPED));
       case FAILED -> Stream.of(loss(Loss.Outcome.FAILED));
       case WILL_DROP -> Stream.of(stuck(Reason.DEAD_LETTERS, "Its dead letters are near their limit: 4 of 5.", "q"));
+      case NEARLY_FULL -> Stream.of(stuck(Reason.DEAD_LETTERS, "Its state has 800,000 bytes.", "orders"));
       case DEAD_LETTERS -> Stream.of(stuck(Reason.DEAD_LETTERS, "1 new dead letter, the last one from Failed 2.", "q"));
       case DISK -> Stream.of(Stuck.ofDisk(new Node("n", "", true, 0, 0, true, ""), "A damaged file was replaced."),
           stuck(Reason.REFUSES_WRITES, "Idle actors and entries cannot be written to disk"),

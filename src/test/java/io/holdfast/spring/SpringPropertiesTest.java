@@ -64,7 +64,7 @@ class SpringPropertiesTest {
       case TEXT -> "json";
       case LISTENER -> "127.0.0.1:0";
       case FLAG -> !(Boolean) described.absent();
-      case NUMBER, BYTES -> 2L;
+      case NUMBER, BYTES -> setting == Setting.DURABLE_BYTES ? 2L << 20 : 2L;
       case MILLISECONDS -> 2_000L;
       case TEXTS, QUOTAS -> List.of("info", "warn");
     };

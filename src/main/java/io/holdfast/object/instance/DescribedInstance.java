@@ -77,7 +77,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   }
 
   /** Commits the state, or its edit. Watchers get the whole state in both cases. */
-  final void store(StateBecame next) {
+  void store(StateBecame next) {
     // Without their classes, tools can combine the facts of standing objects only.
     Journal journal = host().journal();
     boolean mayEdit = isMarkedStanding() && journal.durable() && journal.protocol() >= StateEdited.PROTOCOL;

@@ -1,6 +1,7 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
@@ -31,7 +32,11 @@ final class FormState extends InstanceState {
 
   @Override
   DictValue first() {
-    known = form.requireStorable(form.write(instance::state));
+    return first(limit.getAsInt());
+  }
+
+  private DictValue first(int mostBytes) {
+    known = form.requireStorable(form.write(instance::state), mostBytes, null);
     return known.parts();
   }
 
@@ -39,7 +44,7 @@ final class FormState extends InstanceState {
   DictValue take(long version, DictValue stored) {
     restore(version, stored);
     isConverted = version != form.version();
-    first();
+    first(Math.max(limit.getAsInt(), StateSize.toOpen(stored)));
     return null;
   }
 
@@ -58,7 +63,11 @@ final class FormState extends InstanceState {
     if (state.isSameAs(known) && !evenIfSame) {
       return null;
     }
-    known = form.requireStorable(state);
+    try {
+      known = form.requireStorable(state, limit.getAsInt(), known);
+    } catch (TooLarge large) {
+      throw new TooLarge(large.getMessage() + waysOut);
+    }
     isConverted = false;
     return state.parts();
   }

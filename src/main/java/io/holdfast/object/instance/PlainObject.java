@@ -334,7 +334,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
   }
 
   @Override
-  protected final Optional<Stuck> finding() {
+  protected Optional<Stuck> finding() {
     return Optional.ofNullable(threads).flatMap(MethodThreads::stuck).or(() -> blocking.finding(objectName(), nowMs()));
   }
 

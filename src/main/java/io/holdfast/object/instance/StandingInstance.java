@@ -20,6 +20,7 @@ import io.holdfast.object.loop.ContextActivity;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.overview.Loss;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.DictValue;
@@ -29,6 +30,7 @@ import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -56,6 +58,7 @@ public final class StandingInstance extends DescribedInstance {
   private static final long OF_CLOSE = 0;
 
   private final Recipes recipes;
+  private final StateSize size = new StateSize();
   private Life life; // null while there is no instance, and none is being made
   private Promise<Void> news = Promise.promise(); // the calls that wait for an instance look again
   private Future<?> lastClosed = Future.succeededFuture();
@@ -67,6 +70,7 @@ public final class StandingInstance extends DescribedInstance {
   private int failures;
   private boolean willStore;
   private long refusedSinceMs = NEVER;
+  private InstanceReferences inherited; // only between the end of an instance and the start of the next one
   private StateBecame unstored; // a state that no call has made, while the journal lacks it
 
   /**
@@ -102,6 +106,11 @@ public final class StandingInstance extends DescribedInstance {
   /** Gives its state; null if it has none. */
   public Future<StateBecame> stored() {
     return onContext(() -> Future.succeededFuture(kept.whole()));
+  }
+
+  /** The bytes of JSON of its state, as of its latest instance here. */
+  public int stateBytes() {
+    return size.bytes();
   }
 
   /** Whether an attempt to make an instance has failed since the object came to this host. */
@@ -182,6 +191,7 @@ public final class StandingInstance extends DescribedInstance {
     private ObjectDeployment contexts;
     private InstanceReferences references;
     private ChangeWatch watch; // null if it has no state, and until it serves
+    private boolean passesListenersOn; // a call was taken back, so the next instance continues with them
     private boolean isShut; // on the context of its methods
     private volatile Object instance; // null until the factory has returned
     private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
@@ -201,8 +211,10 @@ public final class StandingInstance extends DescribedInstance {
       boolean hasState = deployed.recipe.hasState();
       ContextActivity activity = hasState ? new ContextActivity() : null;
       contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), activity);
-      references = newReferences(deployed.type.model(), () -> instance,
-          hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
+      references = inherited != null ? inherited.of(() -> instance)
+          : newReferences(deployed.type.model(), () -> instance,
+              hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
+      inherited = null;
       StateBecame stored = unstored != null ? unstored : kept.whole();
       Future<?> earlier = Future.join(deployed.closed, lastClosed);
       lastClosed = closed.future();
@@ -237,6 +249,9 @@ public final class StandingInstance extends DescribedInstance {
         throw new BadArguments(CallRules.NOT_WITH_STATE);
       }
       own.scope = references.scopeOfState();
+      int toOpen = Math.max(limit(), stored == null ? 0 : StateSize.toOpen(stored.state()));
+      own.limit = () -> toOpen; // also for the hooks
+      own.waysOut = ". " + StateSize.WAYS_OUT;
       DictValue restored =
           own.scope.apply(() -> stored == null ? own.first() : own.take(stored.version(), stored.state()));
       recipe.runHooks(instance, own);
@@ -259,6 +274,8 @@ public final class StandingInstance extends DescribedInstance {
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
       if (state != null) {
+        measure(unstored != null ? unstored : kept.whole());
+        state.limit = () -> Math.max(limit(), size.bytes());
         deployed.notes.tellFields(state);
         watch = new ChangeWatch(host(), state, activity, recipes.rounds, deployed.notes, this::found,
             StandingInstance.this::reportUnstored);
@@ -268,6 +285,9 @@ public final class StandingInstance extends DescribedInstance {
       begun.complete();
       storeSoon();
       tellCalls();
+      if (state != null && size.isNear(limit())) {
+        nextTurn(() -> { }); // only the end of a turn tells the overview
+      }
     }
 
     /** A factory may succeed later. A class that cannot take the state never will. */
@@ -293,6 +313,9 @@ public final class StandingInstance extends DescribedInstance {
     private void found(DictValue changed) {
       if (!is(Phase.GONE) && changed != null) {
         unstored = new StateBecame(state.version(), changed);
+      }
+      if (is(Phase.SERVING) && !awaitsOperation()) {
+        references.stateIsRead();
       }
       storeSoon();
     }
@@ -382,8 +405,12 @@ public final class StandingInstance extends DescribedInstance {
     /** Releases the instance, and closes it. */
     private void end() {
       boolean wasCompared = is(Phase.FINISHING);
+      boolean hasHeir = passesListenersOn && wanted() == deployed;
+      inherited = hasHeir ? references : null;
       release();
-      references.end(whyEnded());
+      if (!hasHeir) {
+        references.end(whyEnded());
+      }
       lastDisposed = Future.future(done -> contexts.methods().runOnContext(there -> {
         shut();
         done.complete();
@@ -435,6 +462,9 @@ public final class StandingInstance extends DescribedInstance {
   void stateIsLost(HoldfastException why) {
     life.drain();
     life.watch.stop();
+    life.passesListenersOn = true;
+    life.references.leaveInstance();
+    references = null; // so that polls wait for the next instance
   }
 
   // ---------------------------------------------------------------- calls
@@ -504,6 +534,30 @@ public final class StandingInstance extends DescribedInstance {
     } else if (unstored != null) {
       store(unstored);
     }
+  }
+
+  @Override
+  void store(StateBecame next) {
+    super.store(next);
+    measure(next);
+  }
+
+  private int limit() {
+    return StateSize.limitOf(host().limits(), host().journal());
+  }
+
+  private void measure(StateBecame latest) {
+    size.measure(objectName(), latest.state(), limit());
+  }
+
+  @Override
+  protected boolean isInUse() {
+    return super.isInUse() || state != null && size.isNear(limit());
+  }
+
+  @Override
+  protected Optional<Stuck> finding() {
+    return super.finding().or(() -> state == null ? Optional.empty() : size.finding(objectName(), limit()));
   }
 
   @Override
@@ -591,6 +645,9 @@ public final class StandingInstance extends DescribedInstance {
         store(unstored);
       }
       refused = super.ran(operation);
+      if (refused == null) {
+        own.references.stateIsRead();
+      }
     } else if (!operation.reads()) {
       running().markFacts();
     }
@@ -624,6 +681,10 @@ public final class StandingInstance extends DescribedInstance {
     super.describe(details);
     details.accept(KIND, Value.of(deployed == null ? "nothing" : deployed.recipe.kind()));
     details.accept("node", serves() ? Value.of(recipes.runner().node()) : Value.none());
+    if (state != null) {
+      details.accept("state_bytes", Value.of(size.bytes()));
+      details.accept("state_limit_bytes", Value.of(limit()));
+    }
     if (state != null && !state.leftOut().isEmpty()) {
       details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
     }

@@ -93,6 +93,11 @@ final class EndedListeners {
     return remaining;
   }
 
+  /** The instance that has them has ended. */
+  void forget() {
+    waiting.clear();
+  }
+
   void stop() {
     isStopped = true;
   }

@@ -56,7 +56,7 @@ public final class InstanceReferences {
   final Children children;
   final ListenerTable listeners;
   private final TypeModel model;
-  private final Supplier<Object> instance;
+  private volatile Supplier<Object> instance;
   private final ChildRule rule;
   private final EndedListeners ended;
   private long nextCollectionMs = Long.MIN_VALUE;
@@ -263,6 +263,23 @@ public final class InstanceReferences {
   /** The changes of the latest call were taken back, so its events are not true. */
   public void takeBack() {
     listeners.takeBack();
+  }
+
+  /** The state has all changes so far, so no later call can take back one that an event has told of. */
+  public void stateIsRead() {
+    listeners.stateIsRead();
+  }
+
+  /** The instance ends because a call was taken back. Its listeners miss nothing, if {@link #of} follows. */
+  public void leaveInstance() {
+    ended.forget();
+    listeners.leaveInstance();
+  }
+
+  /** Continues with the instance that takes the stored state after {@link #leaveInstance}. */
+  public InstanceReferences of(Supplier<Object> next) {
+    instance = next;
+    return this;
   }
 
   /** Converts the result of a call that has succeeded. */

@@ -56,6 +56,8 @@ final class ListenerTable {
   private Set<Mailbox> withNews = new LinkedHashSet<>();
   private long nextNumber;
   private long firstOfCall;
+  private long readBelow; // the events below this number tell of changes that the state has
+  private boolean hasUntrueEvents; // the instance before this one has told of changes that were taken back
   private long dropped; // since the operator was told
   private int pruneAt = FEWEST_TO_PRUNE;
   private boolean willRelease;
@@ -107,10 +109,13 @@ final class ListenerTable {
     Mailbox mailbox = !isOfClient ? mailboxOf(stored)
         : mailboxes.computeIfAbsent(stored.name().substring(0, Math.max(0, dot)), this::awaitingClient);
     boolean isNew = !mailbox.registered.containsKey(id);
+    boolean isInherited = !isNew && mailbox.registered.get(id).isOfEarlierInstance;
     RemoteListener listener = register(mailbox, id, stored);
-    if (isNew) {
+    if (isNew || isInherited) {
       listener.restored();
       mailbox.registered.get(id).additions = 1;
+    }
+    if (isNew || isInherited && hasUntrueEvents) {
       add(Mailbox.PendingEvent.gap(nextNumber++, listener));
     }
     return listener;
@@ -222,7 +227,7 @@ final class ListenerTable {
 
   private void add(Mailbox.PendingEvent event) {
     Mailbox mailbox = event.listener().mailbox;
-    if (mailbox.hasEnded) {
+    if (mailbox.hasEnded || event.listener().isReplaced) {
       return;
     }
     mailbox.add(event);
@@ -255,6 +260,26 @@ final class ListenerTable {
   /** The changes of the latest call were taken back. */
   synchronized void takeBack() {
     withNews.forEach(each -> each.takeBack(firstOfCall));
+  }
+
+  synchronized void stateIsRead() {
+    readBelow = nextNumber;
+  }
+
+  /**
+   * Cuts the listeners off from an instance whose latest call was taken back. The mailboxes keep their events, and the
+   * next instance finds there the listeners that its state names. On the object's context.
+   */
+  void leaveInstance() {
+    List<Mailbox> all;
+    synchronized (this) {
+      hasUntrueEvents = readBelow < firstOfCall;
+      all = List.copyOf(mailboxes.values());
+      all.forEach(each -> each.registered.values().forEach(Mailbox.Registration::leaveInstance));
+      takeBack(); // again, because another thread may have sent more
+      stateIsRead();
+    }
+    all.forEach(Mailbox::restart);
   }
 
   /** Lets the events of finished turns leave when those are durable. On the object's context. */

@@ -58,9 +58,20 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
     int additions;
     /** The listener itself while it is added to a class that may hold it weakly. */
     RemoteListener kept;
+    boolean isOfEarlierInstance;
 
     Registration(RemoteListener listener) {
       super(listener);
+    }
+
+    void leaveInstance() {
+      RemoteListener listener = get();
+      if (listener != null) {
+        listener.isReplaced = true;
+      }
+      clear();
+      kept = null;
+      isOfEarlierInstance = true;
     }
   }
 
@@ -75,6 +86,10 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
 
   /** Tells the receiver. Likewise. */
   abstract void ended(HoldfastException why);
+
+  /** Another instance continues with it. On the object's context. */
+  void restart() {
+  }
 
   void add(PendingEvent event) {
     PendingEvent last = events.peekLast();

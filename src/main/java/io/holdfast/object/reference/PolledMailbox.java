@@ -2,6 +2,7 @@ package io.holdfast.object.reference;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
@@ -24,6 +25,7 @@ final class PolledMailbox extends Mailbox {
   private int released; // since the client was told
   // on the object's context
   private Value stream; // tells this mailbox from those of other instances and sessions; null until the first poll
+  private Value formerStream; // its numbers continue in this one; null for none
   private Call poll; // null unless one waits
   private long next;
   private long sentNext; // what confirms the last answer
@@ -47,6 +49,7 @@ final class PolledMailbox extends Mailbox {
     if (stream.equals(itsStream)) {
       next = Math.max(next, itsNext);
     } else {
+      next = itsStream.equals(formerStream) ? Math.max(next, itsNext) : next;
       listDueMs = owner.host().clock().nowMs();
       hasReplacedStream = itsStream.truth();
     }
@@ -126,6 +129,16 @@ final class PolledMailbox extends Mailbox {
       owner.host().run(this::deliver);
     }
     return gone;
+  }
+
+  /** In a new stream, the client learns which of its listeners the state has not kept. */
+  @Override
+  void restart() {
+    formerStream = stream == null ? formerStream : stream;
+    stream = null;
+    if (poll != null) {
+      take().fail(new Unavailable("the instance of '" + owner.reference().name() + "' has ended; poll again"));
+    }
   }
 
   @Override

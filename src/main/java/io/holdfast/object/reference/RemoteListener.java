@@ -35,6 +35,8 @@ final class RemoteListener {
    * and an instance that takes over before then knows it for one listener in all its places.
    */
   volatile boolean isForgotten;
+  /** Whether its instance has ended, while its mailbox serves the next one. */
+  volatile boolean isReplaced;
   private final RefValue stored;
   private final List<Stub> stubs = new ArrayList<>(1); // this and the rest: guarded by this
   /** With a declared removal: how often the instance and each child have got it, and not as one to remove. */
@@ -58,7 +60,7 @@ final class RemoteListener {
   }
 
   boolean hasEnded() {
-    return isAbandoned || mailbox.hasEnded;
+    return isAbandoned || isReplaced || mailbox.hasEnded;
   }
 
   synchronized void passedTo(Object holder, boolean isRemoval) {

@@ -28,6 +28,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Failed ' },
   { kind: 'will_drop', label: 'will drop', age: 'none', subject: '',
     reasons: ['dead_letters'], beginning: 'Its dead letters are near ' },
+  { kind: 'nearly_full', label: 'nearly full', age: 'none', subject: '',
+    reasons: ['dead_letters'], beginning: 'Its state has ' },
   { kind: 'dead_letters', label: 'dead letters', age: 'ago', subject: '',
     reasons: ['dead_letters'], beginning: '' },
   { kind: 'disk', label: 'disk', age: 'none', subject: 'Host',

@@ -91,10 +91,14 @@ function instanceReader({ name, operations }, may) {
   const itemsOf = row => read(name, row.operation)
     .then(all => ROWS_OF_JDK.get(row.operation)(Array.isArray(all) ? all : all.get('$set'), 0)).catch(() => [row]);
   return async offset => {
-    const facts = may.has('facts') && (await read(name, 'facts', { from: 0, wait: 0 })).get('gap').get('state');
+    const unread = [];
+    const facts = may.has('facts') && await read(name, 'facts', { from: 0, wait: 0 })
+      .then(told => told.get('gap').get('state'), ({ message }) => {
+        unread.push({ label: 'fields', problem: message }); // such as a state that is too long for an answer
+      });
     const stored = Array.isArray(facts) && facts.find(fact => fact.get('fact') === '"state_became"');
     const expanded = await Promise.all(getters.map(row => ROWS_OF_JDK.has(row.operation) ? itemsOf(row) : [row]));
-    const { rows, next } = pageOf([...named(stored ? stored.get('parts').get('state') : []), ...expanded.flat()],
+    const { rows, next } = pageOf([...stored ? named(stored.get('parts').get('state')) : unread, ...expanded.flat()],
       offset);
     return { rows: await Promise.all(rows.map(row => row.operation ? answered(row) : row)), next };
   };

@@ -22,6 +22,7 @@ import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.StateForm;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.beans.PropertyChangeListener;
@@ -221,6 +222,40 @@ class StoredReferencesTest {
     assertThat(failureOf(shop.child())).hasMessageContaining("taken back").hasMessageContaining("is durable");
     assertThat(await(shop.sell("tea"))).isEqualTo(1);
     assertThat(Stream.generate(heard::next).filter(each -> each != MISSED).findFirst()).contains("tea");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void listenersMissNothingWhenACallIsRefusedForItsSize(boolean withForm) {
+    start(withForm);
+    Consumer<String> listener = heard::add;
+    await(shop.listen(listener));
+    SharedQueue<Object> queue = client.queue("events", Object.class);
+    await(client.call("shop", "listen", queue));
+    for (String item : List.of("tea", "jam", "ham")) { // without a pause, so that events are on their way
+      shop.sell(item);
+      shop.spoil();
+    }
+    assertThat(failureOf(shop.spoil())).isInstanceOf(TooLarge.class).hasMessageContaining("SharedVerticle.perKey");
+    await(shop.sell("rye"));
+    heard.expect("tea", "jam", "ham", "rye");
+    for (String item : List.of("tea", "jam", "ham", "rye")) {
+      assertThat(await(queue.get())).isEqualTo(Value.tuple(Value.of("accept"), Value.list(Value.of(item))));
+    }
+    assertThat(await(shop.unlisten(listener))).isTrue();
+  }
+
+  @Test
+  void aTransientListenerEndsWithTheInstanceWhoseCallIsRefused() {
+    start(false);
+    await(shop.listen(heard::add));
+    await(shop.listenForNow(heard::add));
+    await(shop.sell("tea"));
+    heard.expect("tea");
+    shop.spoil();
+    heard.expect(ENDED);
+    shop.sell("jam");
+    heard.expect("jam");
   }
 
   @ParameterizedTest
