@@ -93,8 +93,8 @@ final class KeeperProcess implements AutoCloseable {
   }
 
   /**
-   * Is told {@code actors|senders|counters|fields DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
-   * {@code carts|pekko-carts DIRECTORY}.
+   * Is told {@code actors|senders|counters|fields|plain-accounts|actor-accounts DIRECTORY COUNT},
+   * {@code pekko DIRECTORY COUNT FSYNC}, or {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
     Thread.currentThread().setUncaughtExceptionHandler((main, failure) -> {
@@ -106,6 +106,8 @@ final class KeeperProcess implements AutoCloseable {
     Keeper keeper = switch (arguments[0]) {
       case "actors", "senders", "keys", "counters", "fields" ->
           new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
+      case "plain-accounts", "actor-accounts" ->
+          new KeyKeeper(arguments[0].startsWith("plain"), directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       case "carts" -> new CartKeeper(directory);
       case "pekko-carts" -> new PekkoCartKeeper(directory);

@@ -1,0 +1,62 @@
+package io.holdfast.bench.journal;
+
+import io.holdfast.bench.journal.ActorCalls.Figures;
+import io.holdfast.bench.peers.Ratios;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Calls of {@code perKey}: against a hand-written actor with the same fields, and with many keys against a tenth as
+ * many. Each side is a process, and their rounds alternate.
+ *
+ * <pre>java … io.holdfast.bench.journal.KeyCalls ROUNDS MILLIS KEYS DIRECTORY</pre>
+ */
+public final class KeyCalls {
+  private static final int IN_FLIGHT = 64;
+  private static final int WARM_UP_FACTOR = 2;
+  private static final int LOADED = 7_000;
+  private static final double TARGET = 0.7;
+
+  private final int rounds;
+  private final long millis;
+  private final Path directory;
+
+  private KeyCalls(String[] arguments) {
+    rounds = Integer.parseInt(arguments[0]);
+    millis = Long.parseLong(arguments[1]);
+    directory = Path.of(arguments[3]);
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    KeyCalls calls = new KeyCalls(arguments);
+    int keys = Integer.parseInt(arguments[2]);
+    System.out.println("| work | against | Holdfast, a second | the other, a second | ratio | target |");
+    calls.compare(LOADED, "actor-accounts", LOADED, "a hand-written actor");
+    if (keys > 0) {
+      calls.compare(keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10));
+    }
+  }
+
+  private void compare(int keys, String otherKind, int otherKeys, String against) throws IOException {
+    try (KeeperProcess plain = start("plain-accounts", keys); KeeperProcess other = start(otherKind, otherKeys)) {
+      List<KeeperProcess> both = List.of(plain, other);
+      for (KeeperProcess each : both) {
+        each.prepare("filled");
+      }
+      ActorCalls.measure(both, IN_FLIGHT, WARM_UP_FACTOR * rounds, millis);
+      List<Figures> all = ActorCalls.measure(both, IN_FLIGHT, rounds, millis);
+      System.out.println(Ratios.row(String.format(Locale.ROOT, "perKey with %,d keys, %d in flight", keys, IN_FLIGHT),
+          against, all.get(0).rates, all.get(1).rates, TARGET));
+      System.out.printf(Locale.ROOT, "processor time for a call: %.1f us, and %.1f us%n", all.get(0).cpuMicros(),
+          all.get(1).cpuMicros());
+    }
+  }
+
+  private KeeperProcess start(String kind, int keys) throws IOException {
+    String options = "-Xmx256m " + System.getProperty("bench.options", "");
+    return KeeperProcess.start(kind, System.getProperty("java.class.path"), options, kind,
+        directory.resolve(kind + "-" + keys + "-" + System.nanoTime()), keys);
+  }
+}
