@@ -447,7 +447,7 @@ class DurableFieldsTest {
         Arguments.of(new AtomicReference<>(cycle), "leads back to"),
         Arguments.of(deep, "more than 90 deep"),
         Arguments.of(BigInteger.TEN.pow(20_000), "cannot be stored"),
-        Arguments.of(new ArrayList<>(Collections.nCopies(2_000, "x".repeat(1_000))), "keep large data in actors"));
+        Arguments.of(new ArrayList<>(Collections.nCopies(2_000, "x".repeat(1_000))), "1048576 bytes as JSON"));
   }
 
   @ParameterizedTest(name = "{1}")
