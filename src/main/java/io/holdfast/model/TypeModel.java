@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.ChildTypes;
 import io.holdfast.model.plain.MethodList;
 import io.holdfast.model.plain.PlainClass;
@@ -357,7 +358,7 @@ public final class TypeModel {
         throw new NoSuchOperation(name + "." + named + " is not shared: " + reason);
       }
     }
-    return operation.choose(arguments);
+    return operation.choose(operation.method() == null ? ParameterNames.strip(arguments) : arguments); // of a message
   }
 
   public boolean storesAnnotatedRecords() {

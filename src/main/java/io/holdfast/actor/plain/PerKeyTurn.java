@@ -8,9 +8,11 @@ import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.loop.OperationContext;
@@ -85,7 +87,9 @@ final class PerKeyTurn implements CodeTurn {
         : new ProxyScope(code.type, code.home.name(), life::target, activation.call());
     Future<?> returned;
     try {
-      Object result = operation.run(target, activation.call().arguments(), scope);
+      Arguments given = activation.call().arguments(); // an actor's message also has the names of its parameters
+      Object result = operation.run(target, activation.cause().isTriedAgain() ? ParameterNames.strip(given) : given,
+          scope);
       returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
       returned = Future.failedFuture(thrown);
