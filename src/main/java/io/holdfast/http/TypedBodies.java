@@ -10,6 +10,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.schema.forms.UntaggedJson;
 import io.holdfast.value.DictValue;
@@ -23,6 +24,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -103,9 +105,22 @@ record TypedBodies(Host host, Calls calls) {
     ExactJson json = new ExactJson();
     Arguments given = Calls.arguments(body, in -> json.noting(UntaggedJson.withoutTags(in, 1)));
     Decoder input = inputOfCall(request, actor, operation, json, api.schema()).withoutTags();
-    HttpCall call = calls.call(request, actor, operation, typed(given, signature, input));
+    HttpCall call = calls.call(request, actor, operation,
+        typed(given, api.schema() != null ? signature : ofPlainMethod(actor, operation, given), input));
     call.answerPlainly(signature.result());
     return new TypedCall(call, input);
+  }
+
+  /** A class that is deployed with perKey has no schema, but its decimals must keep their digits, too. */
+  private CallSchema ofPlainMethod(String actor, String operation, Arguments given) {
+    try {
+      return host.actorTypes().stream().filter(model -> model.name().equals(ActorNames.type(actor)))
+          .map(model -> model.overloadOf(model.operation(operation), given)).filter(method -> method.plain() != null)
+          .map(method -> new CallSchema(method.versions().parameters(), Type.ANYTHING, List.of())).findFirst()
+          .orElse(CallSchema.UNTYPED);
+    } catch (HoldfastException noSuchMethod) { // the call says so, if its user may know
+      return CallSchema.UNTYPED;
+    }
   }
 
   /** A refusal shows the types, so it is only for users who may make the call. */

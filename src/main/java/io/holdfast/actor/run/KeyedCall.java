@@ -17,6 +17,7 @@ import io.holdfast.schema.ClassSchema.CallSchema;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Type;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -44,7 +45,9 @@ final class KeyedCall {
     reads = operation.reads();
     id = CallFingerprint.idOf(call.author() == null ? "" : call.author().user(), call.idempotencyKey());
     this.operation = operation.name();
-    declared = home.actorClass().schema().map(schema -> schema.call(operation.name())).orElse(CallSchema.UNTYPED);
+    declared = home.actorClass().schema().map(schema -> schema.call(operation.name()))
+        .orElseGet(() -> operation.plain() == null ? CallSchema.UNTYPED
+            : new CallSchema(operation.versions().parameters(), Type.ANYTHING, List.of()));
     fingerprint = CallFingerprint.of(operation.name(), call.arguments(), declared.parameters());
   }
 

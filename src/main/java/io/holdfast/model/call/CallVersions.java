@@ -53,6 +53,13 @@ public final class CallVersions {
     return names.size() <= count ? names : names.subList(0, count);
   }
 
+  public Fields parameters() {
+    if (parameters == null) {
+      parameters = new CallSchemas().parametersOf(operation);
+    }
+    return parameters;
+  }
+
   /**
    * Returns the arguments for {@link OperationModel#run}, which still checks their number and their types.
    *
@@ -61,9 +68,7 @@ public final class CallVersions {
    * @throws BadArguments to decline
    */
   public Arguments arguments(Arguments stored, boolean hasWaited, Strictness strictness, List<ClassSchema> known) {
-    if (parameters == null) {
-      parameters = new CallSchemas().parametersOf(operation);
-    }
+    parameters();
     List<Value> written = hasWaited && names.size() == parameters.all().size() ? ParameterNames.of(stored) : null;
     Arguments given = hasWaited ? ParameterNames.strip(stored) : stored;
     if (needsNoReading(given, written)) {
