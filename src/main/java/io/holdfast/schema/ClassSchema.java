@@ -143,6 +143,11 @@ public final class ClassSchema {
     return TypeParser.isSet(document, "strict");
   }
 
+  /** Whether its states are the fields of a plain class, with their references and wrappers. */
+  public boolean isOfFields() {
+    return TypeParser.isSet(document, "x-fields");
+  }
+
   public Type state() {
     return state;
   }

@@ -48,7 +48,9 @@ final class RunningForms {
       if (types.size() > 1) {
         throw new BadArguments("fields and entries belong to one type of actors; revert one type at a time");
       } else if (running == null) {
-        throw new Unavailable("no class of " + types.get(0) + " is known; check the name, and deploy the class");
+        throw new Unavailable("no class of " + types.get(0) + " has a schema at this host; check the name, and "
+            + "deploy the class. A class that is deployed with perKey has none: revert it without --only, or take the "
+            + "value from 'holdfast history', and give it to 'holdfast state --set'");
       }
       ChosenField field = new ChosenField(part, running, schemas.get(types.get(0)));
       if (!running.entries().containsKey(part)) {

@@ -31,9 +31,9 @@ public interface ActorClass {
   /** Empty for workers of version 0.3. */
   Optional<ClassSchema> schema();
 
-  /** Whether {@link ActorCode#convert} refuses a state that does not fit. */
-  default boolean checksStates() {
-    return schema().isPresent();
+  /** Describes its states for searches and edits. Then {@link ActorCode#convert} refuses one that does not fit. */
+  default Optional<ClassSchema> stateSchema() {
+    return schema();
   }
 
   /** For the values that this JVM reads for it. Workers decide for themselves. */

@@ -11,7 +11,10 @@ import io.holdfast.actor.store.FactObject;
 import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.model.Call;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.model.binding.schemas.ClassRevision;
+import io.holdfast.model.fields.FieldChoice;
+import io.holdfast.model.fields.FieldSchema;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.instance.KeyedInstance;
@@ -22,9 +25,12 @@ import io.holdfast.object.loop.Loop;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.WorkerPool;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +43,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A plain class that is deployed with {@code perKey}. It has no schema, so its states are read as they are stored. */
+/** A plain class that is deployed with {@code perKey}. Only searches and edits have a schema of it. */
 @ApiStatus.Internal
 public final class PerKeyClass implements ActorClass {
   private static final Logger log = LoggerFactory.getLogger(PerKeyClass.class);
@@ -55,6 +61,7 @@ public final class PerKeyClass implements ActorClass {
   private final ObjectType type;
   private final ActorRules rules;
   private final ClassRevision revision;
+  private final ClassSchema stateSchema;
   private final Warnings warnings = new Warnings();
   private final Map<Loop, StateLayouts> layouts = new ConcurrentHashMap<>();
   private final AtomicInteger watched = new AtomicInteger();
@@ -75,6 +82,18 @@ public final class PerKeyClass implements ActorClass {
         Optional.empty());
     ClassRevision ofForm = recipe.declaredForm().map(StateModel::revision).orElse(ClassRevision.NONE);
     revision = new ClassRevision(ofForm.version() + 1, ofForm.components());
+    stateSchema = describeStates();
+  }
+
+  /** It is strict, so that a search is refused where it would have to guess. */
+  private ClassSchema describeStates() {
+    DictValue described = recipe.hasForm() ? (DictValue) new CallSchemas().ofState(recipe.declaredForm()
+        .<Class<?>>map(StateModel::record).orElse(Map.class))
+        : FieldSchema.of(recipe.type(), new FieldChoice(recipe.without(), recipe.only()));
+    Map<Value, Value> document = new LinkedHashMap<>(described.entries());
+    document.putAll(DictValue.of("version", revision.version(), "strict", true, "x-fields", !recipe.hasForm())
+        .entries());
+    return ClassSchema.parse(new DictValue(document));
   }
 
   @Override
@@ -98,8 +117,8 @@ public final class PerKeyClass implements ActorClass {
   }
 
   @Override
-  public boolean checksStates() {
-    return true;
+  public Optional<ClassSchema> stateSchema() {
+    return Optional.of(stateSchema);
   }
 
   @Override

@@ -55,7 +55,7 @@ public final class SliceSearch {
     terms = slice.terms();
     version = versions.version();
     ActorClass code = table.classes.find(terms.type());
-    boolean isDeclared = code != null && code.schema().isPresent();
+    boolean isDeclared = code != null && code.stateSchema().isPresent();
     isUnsorted = slice.unsorted().isPresent();
     checksStates = slice.unsorted().map(LateCheck::isDue).orElse(!isDeclared && slice.from().read() == 0);
     filter = new StateFilter(terms.where(), terms.paths(), versions, code == null || code.writesNotes(), checksStates);

@@ -29,6 +29,7 @@ public final class ClassView {
 
   final ClassSchema schema; // null without a class
   final long version; // 0 if any will do
+  final boolean isOfPlainClass; // which converts no states
   private final boolean isStrict;
   private final boolean convertsAll; // otherwise only the states that it would refuse
   private final boolean convertsLater;
@@ -56,6 +57,7 @@ public final class ClassView {
     this.convertsLater = convertsLater;
     this.version = version;
     isStrict = running != null && running.isStrict();
+    isOfPlainClass = isStrict && running.isOutline(); // the outline of an early worker is never strict
     convertsAll = isAskedFor || isStrict;
     this.type = type;
     this.schema = schema;
@@ -69,6 +71,19 @@ public final class ClassView {
   boolean converts(StatePath path, StateSet stored, boolean findsGaps) {
     return convertsAll && !findsGaps || convertsLater && stored.version() > version || schema == null
         || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
+  }
+
+  /** Returns as much of a plain class's fields as the path needs, and any other state as it is. */
+  StateSet plain(StatePath path, StateSet stored) {
+    if (!isOfPlainClass || !schema.isOfFields()) {
+      return stored;
+    }
+    try {
+      return new StateSet(stored.version(), path.plainIn(stored.state(), schema.state()));
+    } catch (IllegalArgumentException unfit) {
+      throw new BadArguments("the search cannot tell what '" + path + "' is, because " + unfit.getMessage()
+          + "; keep what you search for in a field of its own");
+    }
   }
 
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */

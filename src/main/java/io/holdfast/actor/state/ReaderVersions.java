@@ -45,6 +45,8 @@ public final class ReaderVersions {
   final StateReader reader;
   /** Null without a class. */
   final ClassSchema running;
+  /** Null unless the class has only this schema, and so converts no states. */
+  final ClassSchema ofPlainClass;
   final List<ClassSchema> known;
   final Warnings warnings;
   private final BatchConverter converter;
@@ -118,6 +120,7 @@ public final class ReaderVersions {
     this.converter = converter;
     ActorClass code = classes.find(type);
     running = code == null ? null : code.schema().orElse(null);
+    ofPlainClass = code == null || running != null ? null : code.stateSchema().orElse(null);
     known = classes.schemas().of(type);
     warnings = code == null ? new Warnings() : code.warnings();
   }

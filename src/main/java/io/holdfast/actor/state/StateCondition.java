@@ -245,7 +245,7 @@ public final class StateCondition {
 
   /** The version in which it is written; 0 if it takes any state as it is stored. */
   long version() {
-    return mayBeUnknown || isAsStored && view.schema != null ? 0 : view.version;
+    return mayBeUnknown || isAsStored && view.schema != null || view.isOfPlainClass ? 0 : view.version;
   }
 
   boolean needsConversion(StateSet state) {
@@ -269,7 +269,8 @@ public final class StateCondition {
   }
 
   /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#parts}. */
-  public boolean holdsFor(StateSet state) {
+  public boolean holdsFor(StateSet stored) {
+    StateSet state = view.plain(path, stored);
     return isAsStored ? holdsAsStored(state) : holdsFor(state, view.parts(path, state));
   }
 

@@ -29,6 +29,7 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
@@ -70,7 +71,7 @@ public final class StateMending {
     this.home = home;
     this.call = call;
     data = home.data();
-    schema = home.actorClass() == null ? null : home.actorClass().schema().orElse(null);
+    schema = home.actorClass() == null ? null : home.actorClass().stateSchema().orElse(null);
     input = Decoder.ofPerson(new ExactJson(), schema);
   }
 
@@ -91,6 +92,13 @@ public final class StateMending {
     if (asked.state().isPresent() && asked.version().isPresent() && asked.changes().contains(AS_SEEN)) {
       return asSeen(new StateSet(asked.version().get(), asked.state().get()),
           asked.changes().stream().filter(each -> !each.equals(AS_SEEN)).toList());
+    }
+    if (schema != null && schema.isOfFields()) { // the class would keep a misspelled field, and reset the right one
+      asked.state().stream().flatMap(whole -> whole.entries().keySet().stream())
+          .filter(name -> !data.state().state().entries().containsKey(name) && !ValueParts.text(name).startsWith("@")
+              && schema.state().fields().get(name) == null).findFirst().ifPresent(unknown -> {
+                throw StatePath.of(Value.list(unknown)).unknown(schema.state().fields().names(), "");
+              });
     }
     long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
     StateSet mended = requireStorable(home, new StateSet(version, edited(asked.state().orElse(data.state().state()),
@@ -186,13 +194,14 @@ public final class StateMending {
   }
 
   private BadArguments ignored(String what, StatePath path) {
-    return new BadArguments(refused(home, "its class would ignore '" + path + "'; check the name. If the " + what
-        + " has an earlier version than its class, edit it in its stored form, or first run 'holdfast migrate "
-        + home.actorClass().name() + "/'"));
+    return new BadArguments(refused(home, "its class would ignore '" + path + "'; " + (schema.isOfFields()
+        ? "set the whole field that it is in, or use the path that 'holdfast state' shows"
+        : "check the name. If the " + what + " has an earlier version than its class, edit it in its stored form, or "
+            + "first run 'holdfast migrate " + home.actorClass().name() + "/'")));
   }
 
   private Future<StoredValues> checked(String what, StoredValues mended) {
-    return code == null || !home.actorClass().checksStates() ? Future.succeededFuture(mended)
+    return schema == null ? Future.succeededFuture(mended)
         : StateEdit.onLoop(home, code.convert(mended, 0, call.deadlineMs())).recover(why -> Future.failedFuture(
             why instanceof Failed ? input.explained(new BadArguments(refused(home, "the mended " + what + " does not "
                 + "fit its class. " + why.getMessage().replace("the kept state", "a state")))) : why));
@@ -260,7 +269,9 @@ public final class StateMending {
         if (isDescribed) { // it may be stored under a former name
           state = path.prepared(state, described, ReadPolicy.among(home.knownSchemas(), place), schema.isStrict());
         }
-        if (isDescribed ? path.isUndeclaredIn(state, described) : schema != null && version < schema.version()) {
+        // In stored fields, the path may end at a reference or a wrapper, which has no place for the value.
+        if (isDescribed ? path.isUndeclaredIn(state, described) || schema.isOfFields()
+            : schema != null && version < schema.version()) {
           added.put(path, value);
         }
       }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
+import io.holdfast.model.fields.PlainFields;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.IndexSchema;
@@ -186,6 +187,12 @@ final class StatePath {
 
   private boolean isIndex(int depth) {
     return steps.get(depth).get(1) instanceof IntValue;
+  }
+
+  /** Returns the stored field with which it begins, as {@link PlainFields} reads it. */
+  DictValue plainIn(DictValue state, Type type) {
+    Value first = keyIn(state, type.core(), 0);
+    return PlainFields.of(state, type, key -> key.equals(first), steps.size() + 1);
   }
 
   /** Whether the state has the component with which the path begins. */

@@ -61,8 +61,9 @@ public final class TypesCommand implements CliCommand {
     if (classes.isEmpty()) {
       throw new NoSuchObject("the host shows you no actors" + CURE);
     }
-    classes.stream().filter(each -> each.schema() == Value.none()).forEach(each -> terminal.say("warning: the worker "
-        + "of '" + each.type() + "' has sent no schema, so its operations take and return anything; upgrade it"));
+    classes.stream().filter(each -> each.schema() == Value.none()).forEach(each -> terminal.say("warning: '"
+        + each.type() + "' has no schema, so its operations take and return anything. Its class is deployed with "
+        + "perKey, or runs in a worker of version 0.4, which you can upgrade"));
     if (client.json()) {
       classes.forEach(each -> terminal.out().println(ValueJson.toText(JavaValues.toValue(each))));
     } else {

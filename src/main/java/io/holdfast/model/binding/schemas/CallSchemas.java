@@ -44,7 +44,7 @@ public final class CallSchemas extends JavaSchemas {
   }
 
   /** Describes the class as which a client reads states. */
-  Value ofState(Class<?> state) {
+  public Value ofState(Class<?> state) {
     return document(DictValue.of("state", describe(TYPES.constructType(state))));
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.model.binding.schemas;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.fields.PlainFields;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields;
@@ -48,7 +49,17 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
   }
 
   public <S> S state(long version, Value stored, Class<S> type) {
-    return StateModel.toJava(read(version, stored, type, ClassSchema::state), type);
+    return StateModel.toJava(read(version, plain(stored, type), type, ClassSchema::state), type);
+  }
+
+  /** Without a schema, it may be the fields of a plain class, which have their Java names. */
+  private Value plain(Value stored, Class<?> type) {
+    try {
+      return running == null && stored instanceof DictValue fields && JavaSchemas.of(type).isRecord()
+          ? PlainFields.of(fields, JavaSchemas.of(type), every -> true, Integer.MAX_VALUE) : stored;
+    } catch (IllegalArgumentException ofAnotherForm) {
+      return stored;
+    }
   }
 
   public <V> V entry(String name, long version, Value stored, Class<V> type) {

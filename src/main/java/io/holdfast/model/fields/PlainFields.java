@@ -1,0 +1,150 @@
+package io.holdfast.model.fields;
+
+import static io.holdfast.model.fields.StateKeys.CLASS;
+import static io.holdfast.model.fields.StateKeys.DATA;
+import static io.holdfast.model.fields.StateKeys.ENTRIES;
+import static io.holdfast.model.fields.StateKeys.ID;
+import static io.holdfast.model.fields.StateKeys.ITEMS;
+import static io.holdfast.model.fields.StateKeys.NOW;
+import static io.holdfast.model.fields.StateKeys.SAME;
+import static io.holdfast.model.fields.StateKeys.VALUE;
+
+import io.holdfast.model.Names;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.ValueParts;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Reads stored fields without their class, as a type describes them: with its names and constants, and with the
+ * contents in place of references and wrappers. The result is for readers, and cannot be restored.
+ */
+@ApiStatus.Internal
+public final class PlainFields {
+  /** References can make a small state stand for a huge or endless one. */
+  private static final int MOST_PARTS = 1 << 20;
+  private static final int DEEPEST = 200;
+
+  private final DictValue state;
+  private Map<Value, DictValue> byId; // null until a reference is met
+  private int parts;
+  private int depth;
+
+  private PlainFields(DictValue state) {
+    this.state = state;
+  }
+
+  /**
+   * Returns the wanted fields of a state.
+   *
+   * @param levels objects and maps that are nested deeper stay as they are stored
+   * @throws IllegalArgumentException if they have no such form
+   */
+  public static DictValue of(DictValue state, Type type, Predicate<Value> isWanted, int levels) {
+    return new PlainFields(state).fields(state, type.core(), isWanted, levels);
+  }
+
+  private Value read(Value stored, Type declared, int levels) {
+    if (++parts > MOST_PARTS || ++depth > DEEPEST) {
+      throw new IllegalArgumentException("its objects refer to each other too often");
+    }
+    Value plain = unwrapped(stored, declared.core(), levels);
+    depth--;
+    return plain;
+  }
+
+  private Value unwrapped(Value stored, Type type, int levels) {
+    if (stored instanceof ListValue list) {
+      Type item = type instanceof Type.Items items ? items.item() : Type.ANYTHING;
+      return Value.list(list.items().stream().map(each -> read(each, item, levels)).toList());
+    }
+    if (!(stored instanceof DictValue dict)) {
+      return type instanceof Constants constants ? Objects.requireNonNullElse(constants.read(stored), stored) : stored;
+    }
+    // A client cannot tell an actor's state from fields, and a map there may have a key such as that of JSON-LD.
+    boolean mayBeHolder = dict.get(CLASS) != null || type instanceof Type.Single || dict.get(VALUE) == Value.none()
+        || ValueParts.hasParts(dict.get(VALUE));
+    Value inner = dict.get(SAME) != null ? withId(dict.get(SAME)) : dict.get(ITEMS) != null ? dict.get(ITEMS)
+        : mayBeHolder ? dict.get(VALUE) : null;
+    if (inner != null) {
+      return read(inner, type, levels);
+    } else if (dict.get(DATA) != null || levels == 0) {
+      return Objects.requireNonNullElse(dict.get(DATA), dict);
+    } else if (dict.get(ENTRIES) != null) {
+      return entries(dict.get(ENTRIES), type, levels);
+    } else if (dict.get(CLASS) != null && (type instanceof Type.Items || type instanceof Type.Mapping)) {
+      throw new IllegalArgumentException("it holds a library's collection, which is stored as that library's fields");
+    }
+    return fields(dict, type, every -> true, levels);
+  }
+
+  /** Takes a dict or a list of pairs. */
+  private Value entries(Value stored, Type type, int levels) {
+    Type.Mapping map = type instanceof Type.Mapping own ? own
+        : new Type.Mapping(Type.ANYTHING, Type.ANYTHING, false, false);
+    Map<Value, Value> plain = new LinkedHashMap<>();
+    if (stored instanceof DictValue dict) {
+      dict.entries().forEach((key, value) -> plain.put(key, read(value, map.values(), levels - 1)));
+    }
+    for (Value pair : stored instanceof ListValue pairs ? pairs.items() : List.<Value>of()) {
+      if (!(pair instanceof ListValue both) || both.items().size() != 2) {
+        return stored;
+      }
+      Value key = read(both.items().get(0), map.keys(), 0);
+      if (ValueParts.hasParts(key)) {
+        throw new IllegalArgumentException("it holds a map whose keys are objects");
+      }
+      plain.put(key, read(both.items().get(1), map.values(), levels - 1));
+    }
+    return new DictValue(plain);
+  }
+
+  private DictValue fields(DictValue stored, Type type, Predicate<Value> isWanted, int levels) {
+    Map<Value, Value> plain = new LinkedHashMap<>();
+    stored.entries().forEach((key, value) -> {
+      if (isWanted.test(key)) {
+        Value name = nameIn(type, key, stored);
+        Type its = type.part(name);
+        Value own = value instanceof DictValue renamed && renamed.get(NOW) != null
+            ? stored.entries().getOrDefault(renamed.get(NOW), value) : value;
+        plain.put(name, its == null ? own : read(own, its, levels - 1));
+      }
+    });
+    return new DictValue(plain);
+  }
+
+  /** The components of a client's record are in snake case. */
+  private static Value nameIn(Type type, Value key, DictValue stored) {
+    Field field = type.fields().get(key) == null && key instanceof StringValue name
+        ? type.fields().get(Value.of(Names.snakeCase(name.value()))) : null;
+    return field == null || field.isIn(stored.entries()) ? key : field.name();
+  }
+
+  private DictValue withId(Value id) {
+    if (byId == null) {
+      byId = new HashMap<>();
+      collectIds(state);
+    }
+    return byId.get(id);
+  }
+
+  private void collectIds(Value stored) {
+    if (stored instanceof ListValue list) {
+      list.items().forEach(this::collectIds);
+    } else if (stored instanceof DictValue dict && dict.get(DATA) == null) {
+      byId.put(dict.get(ID), dict);
+      dict.entries().values().forEach(this::collectIds);
+    }
+  }
+}
