@@ -7,6 +7,9 @@ import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.StandingInstance;
+import io.holdfast.object.instance.StateLayouts;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -20,6 +23,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,22 +32,26 @@ import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Gives the stored states of durable objects and singletons to their new classes, on this machine. Blocks.
+ * Gives the stored states of durable objects, keys and singletons to their new classes, on this machine. Blocks.
  *
  * @param typeNames names the type as a deployment does. It throws if a host would refuse the class
+ * @param keyRules throws likewise for a class with an object for each key, or gives a warning
  */
 @ApiStatus.Internal
-public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames, Findings report) {
+public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames,
+    Function<Recipe, Optional<String>> keyRules, Findings report) {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
   private static final Pattern FIELD = Pattern.compile("\\bfield (\\S*[^\\s,;:.])");
 
-  /** Both reads fail with {@code NoSuchObject} or {@code Denied}. */
+  /** All reads fail with {@code NoSuchObject} or {@code Denied}. */
   public interface StoredObjects {
     Future<DictValue> describe(String object);
 
     /** The answer of the object's operation {@code facts} from the number 0, which has the present state. */
     Future<DictValue> facts(String object);
+
+    Future<StatePage> states(String type, String after);
   }
 
   /** Throws {@link HoldfastException} if the host stays unavailable. */
@@ -58,6 +66,10 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     String type;
     try {
       type = typeNames.apply(recipe);
+      if (recipe.isPerKey()) {
+        keyRules.apply(recipe).ifPresent(sentence -> report.warn(name, OBJECT, OBJECT, 1, sentence));
+        return () -> checkKeys(recipe);
+      }
     } catch (HoldfastException | IllegalArgumentException | LinkageError refused) {
       return () -> report.add(name, OBJECT, Severity.STUCK, "hosts would refuse it: " + refused.getMessage());
     }
@@ -121,6 +133,46 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
       return;
     }
     stored.ifPresent(fitting -> report.addFitting(recipe.name(), STATE));
+    addWarnings(recipe, version, trial);
+  }
+
+  private void checkKeys(Recipe recipe) {
+    StateLayouts layouts = new StateLayouts();
+    try { // a new key, which also shows the faults of a class that has none yet
+      addWarnings(recipe, 1, asOnANode(recipe, () -> recipe.tryOut(0, null, layouts)));
+    } catch (HoldfastException unfit) { // but a factory may rightly refuse a key that is made up
+      report.add(recipe.name(), OBJECT, Severity.UNCHECKED, "new keys. For a made-up key, " + unfit.getMessage());
+    }
+    try {
+      HostPages.begin(after -> host.states(recipe.name(), after.orElse("")), StatePage::next, page ->
+          asOnANode(recipe, () -> {
+            page.states().forEach(state -> checkKey(recipe, state, layouts));
+            return null;
+          })).run();
+    } catch (NoSuchObject unknown) {
+      report.add(recipe.name(), STATE, Severity.NOTE, "the host does not have this type. If you have renamed it, "
+          + "restore the name, or the stored objects will not be found");
+    } catch (Denied denied) {
+      report.add(recipe.name(), STATE, Severity.UNCHECKED, denied.getMessage());
+    }
+  }
+
+  private void checkKey(Recipe recipe, StoredState stored, StateLayouts layouts) {
+    if (!stored.entries().orElse(Map.of()).isEmpty()) {
+      report.add(recipe.name(), STATE, Severity.STUCK, "they have the entries of an actor, which a plain class cannot "
+          + "take; keep the actor's class, or give perKey another name", stored.actor());
+      return;
+    }
+    try {
+      addWarnings(recipe, stored.version(),
+          recipe.forKey(stored.key()).tryOut(stored.version() - 1, stored.state().orElseThrow(), layouts));
+      report.addFitting(recipe.name(), STATE);
+    } catch (HoldfastException unfit) {
+      report.add(recipe.name(), STATE, Severity.STUCK, unfit.getMessage(), stored.actor());
+    }
+  }
+
+  private void addWarnings(Recipe recipe, long version, Recipe.Trial trial) {
     trial.unknown().stream().sorted().forEach(field -> report.warn(recipe.name(), STATE, field, version, "the new "
         + "class lacks the stored field " + field + ". The value is kept, but not read. If you have renamed the field, "
         + "mark it @Formerly"));

@@ -1,6 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.plain.PerKeyRules;
 import io.holdfast.actor.preflight.Findings;
 import io.holdfast.actor.preflight.NewCode;
 import io.holdfast.actor.preflight.ObjectPreflight;
@@ -107,13 +108,17 @@ public final class PreflightCommand implements CliCommand {
       try (NewCode code = hasJava ? instantiate(load(settings, terminal, vertx, recipes), vertx)
           : new PythonModule(terminal, module.split(":", 2)[0], client.sharedKey(terminal))) {
         HostData host = new HostData(objects);
+        if (client.isUser() && (!code.declared().isEmpty() || recipes.stream().anyMatch(Recipe::isPerKey))) {
+          terminal.say("states and entries are checked only for the actors that this user may read");
+        }
         if (!code.declared().isEmpty()) {
           checkActors(host, code, report, terminal);
         } else if (recipes.isEmpty()) {
           throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors"
               + (hasJava ? ", durable object or singleton" : "") + "; give the code that you are about to deploy");
         }
-        new ObjectPreflight(host, vertx, recipe -> RecipeDeployment.typeOf(recipe).name(), report).run(recipes);
+        new ObjectPreflight(host, vertx, recipe -> RecipeDeployment.typeOf(recipe).name(),
+            recipe -> PerKeyRules.check(recipe, RecipeDeployment.typeOf(recipe).model()), report).run(recipes);
         done.complete(reporting.print(report, client.json(), terminal));
       } catch (RuntimeException | Error e) {
         done.fail(e);
@@ -122,9 +127,6 @@ public final class PreflightCommand implements CliCommand {
   }
 
   private void checkActors(HostData host, NewCode code, Findings report, Terminal terminal) {
-    if (client.isUser()) {
-      terminal.say("states and entries are checked only for the actors that this user may read");
-    }
     new Preflight(host, code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK), report,
         checked -> show(checked, terminal)).run();
   }

@@ -265,14 +265,21 @@ public final class Recipe implements Cloneable {
    * @throws HoldfastException if a host could not run the object
    */
   public Trial tryOut(long version, DictValue stored) {
+    return tryOut(version, stored, null);
+  }
+
+  /** The same for one of many keys. It leaves out the warnings unless there may be a new one. */
+  public Trial tryOut(long version, DictValue stored, StateLayouts shared) {
     Object instance = newInstance();
     try {
-      InstanceState state = stateOf(instance);
+      InstanceState state = stateOf(instance, shared);
       if (state == null) {
         return new Trial(null, Set.of(), List.of());
       }
       DictValue toStore = stored == null ? state.first() : state.take(version, stored);
-      state.review();
+      if (shared == null || shared.hasNews(instance.getClass(), state)) {
+        state.review();
+      }
       return new Trial(toStore, state.unknown(), state.warnings());
     } finally {
       PlainObject.close(name, instance);
