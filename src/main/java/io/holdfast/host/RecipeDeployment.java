@@ -16,7 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ public final class RecipeDeployment {
   }
 
   /** See {@link Recipes#useBeans}. */
-  public static void useBeans(Vertx vertx, Supplier<Map<String, Object>> ofContainer) {
+  public static void useBeans(Vertx vertx, Function<Boolean, Map<String, Object>> ofContainer) {
     VertxHost.of(vertx).recipes().useBeans(ofContainer);
   }
 
@@ -43,7 +43,8 @@ public final class RecipeDeployment {
 
   static Future<Void> deploy(Recipe given, CallRules rules, ContextInternal context) {
     VertxHost slot = VertxHost.of(context.owner());
-    Recipe recipe = given.withBeans(slot.recipes().beans());
+    Function<Boolean, Map<String, Object>> beans = slot.recipes().beans();
+    Recipe recipe = given.withBeans(() -> beans.apply(given.isPerKey()));
     Future<Void> deployed = recipe.isPerKey() ? OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context))
         : OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
             .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context)));

@@ -16,7 +16,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -60,23 +57,8 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
     this.threading = threading;
     beans = context.getBeanFactory();
     objects = SharedObjects.beforeHost(vertx, serving.future());
-    RecipeDeployment.useBeans(vertx, () -> singletonsOf(beans));
+    RecipeDeployment.useBeans(vertx, new SingletonBeans(beans, System::nanoTime)::get);
     blockedStart = BlockedStart.watch(Thread.currentThread(), this::deploy);
-  }
-
-  /** Makes no bean, because it runs on the threads of objects. */
-  private static Map<String, Object> singletonsOf(BeanFactory factory) {
-    Map<String, Object> all = new HashMap<>();
-    if (factory instanceof ConfigurableListableBeanFactory own) {
-      all.putAll(singletonsOf(own.getParentBeanFactory()));
-      for (String name : own.getSingletonNames()) {
-        Object bean = own.containsSingleton(name) ? own.getSingleton(name) : null; // or it is still being made
-        boolean hasProduct = bean instanceof FactoryBean<?> maker && maker.isSingleton()
-            && own.getDependentBeans(name).length > 0;
-        all.compute(name, (same, ofParent) -> hasProduct ? own.getBean(name) : bean);
-      }
-    }
-    return all;
   }
 
   @Override
@@ -183,7 +165,7 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
       deployments.forEach(id -> StopStep.await(() -> vertx.deploymentIDs().contains(id) ? vertx.undeploy(id)
           : Future.succeededFuture()));
       StopStep.await(objects::close);
-      RecipeDeployment.useBeans(vertx, Map::of);
+      RecipeDeployment.useBeans(vertx, isForKey -> Map.of());
     }
   }
 

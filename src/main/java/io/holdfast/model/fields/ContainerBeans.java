@@ -13,7 +13,6 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,18 +32,16 @@ final class ContainerBeans {
       "org.springframework.core.env.AbstractEnvironment");
 
   private final Map<String, Object> byName;
-  private final Map<Object, String> names = new IdentityHashMap<>();
+  private final Map<Object, String> names;
+  private final Object root; // which is no dependency, even if it is a bean
   private final DictValue state; // null unless the factory has supplied a bean, and a state is being restored
   private final Set<String> storedPaths = new HashSet<>(); // by which the state refers to what the factory supplies
 
   ContainerBeans(Map<String, Object> byName, Object root, DictValue state) {
     this.byName = byName;
     this.state = state;
-    byName.forEach((name, bean) -> {
-      if (bean != root && !(bean instanceof Enum) && JdkScalars.of(bean.getClass()) == null) {
-        names.putIfAbsent(bean, name);
-      }
-    });
+    this.root = root;
+    names = byName.isEmpty() ? Map.of() : (byName instanceof BeanIndex known ? known : new BeanIndex(byName)).names;
     collectPaths(state);
   }
 
@@ -60,7 +57,7 @@ final class ContainerBeans {
 
   boolean include(Object object) {
     Object bean = object instanceof Optional<?> optional ? optional.orElse(null) : object;
-    return bean != null && (names.containsKey(bean) || isOfSpring(bean.getClass()));
+    return bean != null && (bean != root && names.containsKey(bean) || isOfSpring(bean.getClass()));
   }
 
   private static boolean isOfSpring(Class<?> type) {
@@ -79,7 +76,7 @@ final class ContainerBeans {
 
   /** For a bean that a call has looked up. Null for other objects, and for the JDK's, which may be its constants. */
   String pathOf(Object object) {
-    String name = names.isEmpty() ? null : names.get(object);
+    String name = names.isEmpty() || object == root ? null : names.get(object);
     return name == null || RemoteTypes.isOfJdk(object.getClass()) ? null : BY_NAME + name;
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -26,7 +26,7 @@ public final class Recipes {
   final IdleRounds rounds = new IdleRounds();
   private final Map<String, List<Deployed>> byName = new ConcurrentHashMap<>();
   private final AtomicReference<Runner> runner = new AtomicReference<>(NO_HOST);
-  private volatile Supplier<Map<String, Object>> beans = Map::of;
+  private volatile Function<Boolean, Map<String, Object>> beans = isForKey -> Map.of();
 
   /** One deployment of a recipe. */
   public static final class Deployed {
@@ -115,7 +115,8 @@ public final class Recipes {
             + "or use another name"));
       } else if (first == null && byName.size() >= MOST) {
         return Future.failedFuture(new TooLarge("'" + recipe.name() + "' was not deployed: a node has at most " + MOST
-            + " singletons and durable objects. For one object per key, write an actor (docs/actors.md)"));
+            + " singletons and durable objects. For one object per key, use SharedVerticle.perKey, or write an actor "
+            + "(docs/durable-objects.md)"));
       }
       byName.merge(recipe.name(), List.of(added), (all, one) -> Stream.concat(all.stream(), one.stream()).toList());
     }
@@ -150,12 +151,12 @@ public final class Recipes {
     return Future.all(all().stream().map(runner()::deployed).toList()).mapEmpty();
   }
 
-  /** As in {@link Recipe#withBeans}, for the recipes that are deployed from now on. */
-  public void useBeans(Supplier<Map<String, Object>> ofContainer) {
+  /** As in {@link Recipe#withBeans}, for the recipes that are deployed from now on. It is told which are perKey. */
+  public void useBeans(Function<Boolean, Map<String, Object>> ofContainer) {
     beans = ofContainer;
   }
 
-  public Supplier<Map<String, Object>> beans() {
+  public Function<Boolean, Map<String, Object>> beans() {
     return beans;
   }
 
