@@ -6,7 +6,9 @@ import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,16 +24,18 @@ public final class FieldSchema {
       "OffsetDateTime", "date-time", "ZonedDateTime", "date-time-zoned", "LocalDateTime", "date-time-local",
       "LocalDate", "date", "LocalTime", "time", "YearMonth", "year-month", "Duration", "duration", "UUID", "uuid");
 
-  private final FieldLayouts layouts;
+  private final Class<?> root;
+  private final FieldChoice choice;
   private final Map<Value, Value> definitions = new LinkedHashMap<>();
 
-  private FieldSchema(FieldLayouts layouts) {
-    this.layouts = layouts;
+  private FieldSchema(Class<?> root, FieldChoice choice) {
+    this.root = root;
+    this.choice = choice;
   }
 
-  /** Returns a document with {@code state} and {@code $defs}. Blocks. */
+  /** Returns a document with {@code state} and {@code $defs}. Blocks, but initializes no class. */
   public static DictValue of(Class<?> root, FieldChoice choice) {
-    FieldSchema schema = new FieldSchema(new FieldLayouts(root, choice, false));
+    FieldSchema schema = new FieldSchema(root, choice);
     return DictValue.of("state", schema.ofObject(root), "$defs", new DictValue(schema.definitions));
   }
 
@@ -43,8 +47,9 @@ public final class FieldSchema {
     } else if (FORMATS.containsKey(name)) {
       return DictValue.of("type", "string", "format", FORMATS.get(name), "x-aware", true);
     } else if (type.isEnum()) {
-      return DictValue.of("enum", Value.list(Stream.of(type.getFields()).filter(each -> each.isEnumConstant())
-          .map(each -> Value.of(each.getName())).toList()));
+      List<Field> all = Stream.of(type.getFields()).filter(Field::isEnumConstant).toList();
+      return DictValue.of("enum", all.stream().map(Field::getName).toList(), "x-former-values", all.stream()
+          .flatMap(each -> StoredClasses.formerNames(each).stream().map(old -> List.of(old, each.getName()))).toList());
     } else if (JdkHolders.of(type) != null) {
       return describe(JdkHolders.of(type).partType().apply(declared));
     } else if (type == byte[].class || type == char[].class || Value.class.isAssignableFrom(type)) {
@@ -62,7 +67,11 @@ public final class FieldSchema {
     Value name = Value.of(type.getName());
     if (definitions.putIfAbsent(name, DictValue.of()) == null) {
       Map<Value, Value> fields = new LinkedHashMap<>();
-      addFields(type, false, fields);
+      try {
+        addFields(type, false, fields);
+      } catch (LinkageError | TypeNotPresentException lacksLibrary) {
+        fields.clear(); // no state can hold such an object, so it is a dependency
+      }
       definitions.put(name, DictValue.of("properties", new DictValue(fields)));
     }
     return DictValue.of("$ref", TypeParser.DEFINITIONS + type.getName());
@@ -70,7 +79,8 @@ public final class FieldSchema {
 
   /** Only a sealed class tells which further fields its objects may have. */
   private void addFields(Class<?> type, boolean isOptional, Map<Value, Value> fields) {
-    if (layouts.of(type) instanceof ObjectLayout layout) {
+    if (!type.isInterface() && !RemoteTypes.isOfJdk(type)
+        && ObjectLayout.of(type, field -> choice.leavesOut(field, type, root)) instanceof ObjectLayout layout) {
       layout.slots.stream().filter(slot -> slot.isStored).forEach(slot -> {
         Map<Value, Value> field = new LinkedHashMap<>(describe(slot.type).entries());
         field.putAll(DictValue.of("x-attribute", Names.snakeCase(slot.name), "x-omitted", isOptional).entries());

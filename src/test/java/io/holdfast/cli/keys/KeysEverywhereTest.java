@@ -27,6 +27,7 @@ import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.TestHost;
+import io.holdfast.model.Formerly;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateForm;
 import io.holdfast.value.Value;
@@ -318,6 +319,27 @@ class KeysEverywhereTest {
     assertThat(host.out("migrate rated/ --dry-run")).contains("1 state fits");
     assertThat(host.out("migrate rated/")).contains("States stored anew: 1");
     assertThat(keysOf("rated/ --where stars=3")).isEqualTo("a");
+  }
+
+  public static class Regraded {
+    private Grade level;
+    private Unused helper;
+
+    enum Grade { BASIC, @Formerly("GOLD_PLUS") TOP }
+
+    static class Unused {
+      static final Object NEEDS_A_DATABASE = List.of().get(0);
+    }
+  }
+
+  @Test
+  void aSearchKnowsRenamedConstantsAndInitializesNoClass() {
+    String first = host.deploy(Bank.accounts("graded"));
+    open("graded/a", "1", "1", OPENED, Level.GOLD_PLUS);
+    await(host.vertx.undeploy(first));
+    host.deploy(SharedVerticle.perKey("graded", Regraded.class, key -> new Regraded()));
+
+    assertThat(keysOf("graded/ --where level=TOP")).isEqualTo("a");
   }
 
   @Test
