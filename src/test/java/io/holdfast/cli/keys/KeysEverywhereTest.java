@@ -33,6 +33,7 @@ import io.holdfast.model.StateForm;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -402,6 +403,10 @@ class KeysEverywhereTest {
     enum Tier { BASIC }
   }
 
+  public static class Unstorable {
+    private final List<Object> notes = new ArrayList<>(List.of(new StringWriter()));
+  }
+
   public static class Listened {
     public void listen(Consumer<String> listener) {
       listener.accept("");
@@ -430,5 +435,10 @@ class KeysEverywhereTest {
     assertThat(preflight(SharedVerticle.perKey("known", Listened.class, key -> new Listened())).text())
         .contains("hosts would refuse it", "takes a listener", "Found 1 problem");
     assertThat(succeeded(preflight(Bank.accounts("other"))).text()).contains("does not have this type");
+    assertThat(preflight(SharedVerticle.perKey("other", Unstorable.class, key -> new Unstorable())).text())
+        .contains("holds a java.io.StringWriter", "Found 1 problem");
+    assertThat(succeeded(preflight(SharedVerticle.perKey("other", Bank.Tally.class, key -> {
+      throw new IllegalArgumentException("no UUID");
+    }))).text()).contains("no UUID", "not everything was checked");
   }
 }
