@@ -56,6 +56,7 @@ public final class ActorFile {
   private static final int SLICE_BYTES = 256 << 10;
   private static final int PAGE = 256;
   private static final int PAGE_BYTES = 1 << 20;
+  private static final String GIVEN_UP = "this copy of the actors was given up";
 
   /** The next reminder of an actor, or the expiry of its answers. @param key where it stands among all */
   public record Due(String key, String name, long atMs, long earliestMs) {
@@ -677,7 +678,7 @@ public final class ActorFile {
       } else if (open != null) {
         open.close();
       }
-      throw new UncheckedIOException(cause.toString(), new IOException(e));
+      throw new UncheckedIOException(isGivenUp() ? GIVEN_UP : cause.toString(), new IOException(e));
     }
   }
 
@@ -690,7 +691,7 @@ public final class ActorFile {
     opening.writeLock().lock();
     try {
       if (isGivenUp()) {
-        throw new IOException("this copy of the actors was given up");
+        throw new IOException(GIVEN_UP);
       } else if (maps == null || maps.isClosed()) {
         open();
       }

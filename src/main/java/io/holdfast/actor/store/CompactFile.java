@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
@@ -69,10 +70,22 @@ class CompactFile extends SingleFileStore {
   private long beganAt; // the version; what compaction has written since would gain nothing by another copy
 
   CompactFile(Path file, BlockSums sums, int cacheMegabytes) {
-    super(new HashMap<>(Map.of("cacheSize", cacheMegabytes, "cacheConcurrency", 2)));
+    super(new HashMap<>(Map.of("cacheSize", cacheMegabytes, "cacheConcurrency", PageCache.SEGMENTS)));
     this.sums = sums;
+    useCache(new PageCache(cacheMegabytes));
     open(file.toAbsolutePath().toString(), false, (char[]) null);
     unlock();
+  }
+
+  /** The store has no public way to choose the pages that it caches. */
+  private void useCache(PageCache pages) {
+    try {
+      Field cache = FileStore.class.getDeclaredField("cache");
+      cache.setAccessible(true);
+      cache.set(this, pages);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of MVStore has another cache; use the one that Holdfast brings", e);
+    }
   }
 
   /**
