@@ -33,14 +33,15 @@ public final class KeyCalls {
     KeyCalls calls = new KeyCalls(arguments);
     int keys = Integer.parseInt(arguments[2]);
     System.out.println("| work | against | Holdfast, a second | the other, a second | ratio | target |");
-    calls.compare(LOADED, "actor-accounts", LOADED, "a hand-written actor");
+    calls.compare("1g", LOADED, "actor-accounts", LOADED, "a hand-written actor");
     if (keys > 0) {
-      calls.compare(keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10));
+      calls.compare("256m", keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10));
     }
   }
 
-  private void compare(int keys, String otherKind, int otherKeys, String against) throws IOException {
-    try (KeeperProcess plain = start("plain-accounts", keys); KeeperProcess other = start(otherKind, otherKeys)) {
+  private void compare(String heap, int keys, String otherKind, int otherKeys, String against) throws IOException {
+    try (KeeperProcess plain = start(heap, "plain-accounts", keys);
+        KeeperProcess other = start(heap, otherKind, otherKeys)) {
       List<KeeperProcess> both = List.of(plain, other);
       for (KeeperProcess each : both) {
         each.prepare("filled");
@@ -54,8 +55,8 @@ public final class KeyCalls {
     }
   }
 
-  private KeeperProcess start(String kind, int keys) throws IOException {
-    String options = "-Xmx256m " + System.getProperty("bench.options", "");
+  private KeeperProcess start(String heap, String kind, int keys) throws IOException {
+    String options = "-Xmx" + heap + " " + System.getProperty("bench.options", "");
     return KeeperProcess.start(kind, System.getProperty("java.class.path"), options, kind,
         directory.resolve(kind + "-" + keys + "-" + System.nanoTime()), keys);
   }

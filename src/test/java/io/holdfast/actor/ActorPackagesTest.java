@@ -43,6 +43,8 @@ class ActorPackagesTest {
         .resideInAnyPackage(ROOT, ROOT + ".java", ROOT + ".scope").check(CLASSES);
     noClasses().that().resideOutsideOfPackages(ROOT + ".worker", ROOT + ".host").should()
         .dependOnClassesThat(resideInAPackage(ROOT + ".worker").or(belongToAnyOf(SharedPool.class))).check(CLASSES);
+    noClasses().that().resideOutsideOfPackages(ROOT + ".plain", ROOT + ".host").should().dependOnClassesThat()
+        .resideInAPackage(ROOT + ".plain").check(CLASSES);
   }
 
   /** The simulation runs this package as a part of the host's core. */
@@ -54,7 +56,7 @@ class ActorPackagesTest {
 
   @Test
   void theCodeReachesItsHostOnlyThroughTheSeam() {
-    noClasses().that().resideInAnyPackage(ROOT + ".java", ROOT + ".worker", ROOT + ".scope").should()
+    noClasses().that().resideInAnyPackage(ROOT + ".java", ROOT + ".plain", ROOT + ".worker", ROOT + ".scope").should()
         .dependOnClassesThat().resideInAnyPackage(ROOT + ".run", ROOT + ".outbox").check(CLASSES);
   }
 }

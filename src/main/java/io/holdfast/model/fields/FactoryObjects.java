@@ -69,7 +69,7 @@ final class FactoryObjects {
   boolean hasBeans;
   private final FieldLayouts layouts;
   private final ContainerBeans beans;
-  private final Map<Object, String> paths = new IdentityHashMap<>(); // of what is never stored
+  private final Map<Object, String> paths = new IdentityHashMap<>(2); // of what is never stored
   private final Map<String, Object> byPath = new HashMap<>();
   private final Map<Object, AddressList> addressLists = new IdentityHashMap<>(2);
   private final Set<Object> listedAddresses = Collections.newSetFromMap(new IdentityHashMap<>(2));
@@ -80,7 +80,7 @@ final class FactoryObjects {
     this.layouts = layouts;
     beans = new ContainerBeans(ofContainer, instance, state);
     Home above = new Home(null, null);
-    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
     List<Visit> unstored = new ArrayList<>();
     Deque<Visit> inFields = new ArrayDeque<>(List.of(new Visit(instance, "", above, "", 0)));
     Deque<Visit> inItems = new ArrayDeque<>(); // later, so that an object with a field of its own gets a home
