@@ -73,6 +73,18 @@ public final class DurableFields {
     }
   }
 
+  /**
+   * Tells the shared layouts which objects this instance has in common with another that the factory has just made.
+   * Call it before the first restore with those layouts.
+   */
+  public void compareWith(Object twin) {
+    FactoryObjects other = new FactoryObjects(twin, layouts, beans, null);
+    if (other.root != null) {
+      layouts.common.find(made.root, other.root);
+      made = new FactoryObjects(made.root.object, layouts, beans, null);
+    }
+  }
+
   /** Sets how many bytes of JSON {@link #changed} accepts, in place of {@link StateModel#MOST_BYTES}. */
   public void limitTo(int mostBytes) {
     bytes.limit = mostBytes;

@@ -46,6 +46,9 @@ final class FactoryObjects {
     final Map<String, Object> beanLists = new HashMap<>();
     /** Its data in the state that is being restored. Null unless the factory has supplied a bean. */
     Value stored;
+    String path;
+    /** Whether other instances have this very object, so that a restore must leave it as it is. */
+    boolean isCommon;
 
     Home(Object object, FieldLayout layout) {
       this.object = object;
@@ -131,6 +134,8 @@ final class FactoryObjects {
     if (home != null) {
       visit.parent.children.put(visit.name, home);
       home.stored = beans.storedIn(visit.parent, visit.name);
+      home.path = visit.path;
+      home.isCommon = visit.parent.isCommon || visit.depth > 0 && layouts.common.isAt(visit.path);
     }
     String path = visit.path.length() > LONGEST_PATH ? visit.path : visit.path.isEmpty() ? "" : visit.path + ".";
     if (layout instanceof Holding holding && holding.sharesPart()) {

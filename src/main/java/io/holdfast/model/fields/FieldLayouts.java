@@ -24,6 +24,7 @@ final class FieldLayouts {
   final StoredClasses classNames;
   final StaticConstants constants;
   final FieldWarnings warnings = new FieldWarnings();
+  final CommonObjects common = new CommonObjects(this);
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
   private final Class<?> root;

@@ -311,9 +311,10 @@ final class FieldReader {
     } else if (layout instanceof Items items) {
       object = container(stored, items, declared, home);
     } else if (layout instanceof OfArray array) {
-      object = array(stored, array.type(), declared, home);
+      object = array(stored, array.type(), declared, home == null || home.isCommon ? null : home);
     } else if (layout instanceof ObjectLayout own && (dict != null || own.base != null)) {
-      object = own.type.isRecord() ? record(dict, own) : object(stored, own, home);
+      object = own.type.isRecord() ? record(dict, own)
+          : object(stored, own, own.base != null && home != null && home.isCommon ? null : home);
     } else {
       throw unfit(declared, stored);
     }
@@ -359,7 +360,7 @@ final class FieldReader {
   }
 
   private Object holder(Value stored, Holding holding, JavaType declared, Home home) {
-    if (home != null) {
+    if (home != null && !home.isCommon) {
       remember(stored, home.object);
     }
     Value contents = stored instanceof DictValue dict && dict.get(VALUE) != null ? dict.get(VALUE) : stored;
@@ -370,7 +371,7 @@ final class FieldReader {
     Object part = contents == stored ? make(contents, type, ofPart) : read(contents, type, ofPart);
     bound = outer;
     try {
-      if (home != null && holding.fill() != null) {
+      if (home != null && !home.isCommon && holding.fill() != null) {
         holding.fill().accept(home.object, part);
         return home.object;
       }
@@ -406,7 +407,8 @@ final class FieldReader {
 
   private Object container(Value stored, Items written, JavaType declared, Home home) {
     Value rule = stored instanceof DictValue dict ? dict.get(RULE) : null;
-    Object container = home != null ? home.object : empty(written, rule, declared);
+    Object container = home == null ? empty(written, rule, declared)
+        : home.isCommon ? emptyLike(home.object, written, declared) : home.object;
     Items usual = JdkContainers.usualFor(declared.getRawClass(), written.isMap());
     if (home == null && written.freeze() == null && !declared.getRawClass().isInstance(container) && usual != null
         && rule == null && !(stored instanceof DictValue dict && idIn(dict) != null)) {
@@ -426,6 +428,11 @@ final class FieldReader {
     Keyed.Frozen frozen = Keyed.Frozen.of(written, items);
     finishLater(frozen);
     return frozen.frozen();
+  }
+
+  private Object emptyLike(Object container, Items items, JavaType declared) {
+    Object rule = items.rule().apply(container);
+    return rule == null ? empty(items, null, declared) : items.make().apply(rule);
   }
 
   private Object empty(Items items, Value rule, JavaType declared) {
@@ -558,7 +565,7 @@ final class FieldReader {
 
   /** A configuration that the factory was given is not the object's own to overwrite, so it gets a copy of that. */
   private Object inPlace(Home home, ObjectLayout layout) {
-    if (home != made.root && layout.looksImmutable()) {
+    if (home != made.root && (home.isCommon || layout.looksImmutable())) {
       Object copy = NestedConstructors.bare(layout.type);
       layout.slots.forEach(slot -> slot.set(copy, slot.get(home.object)));
       home.object = copy;

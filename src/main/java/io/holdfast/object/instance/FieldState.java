@@ -29,6 +29,15 @@ final class FieldState extends InstanceState {
     }
   }
 
+  /** As {@link DurableFields#compareWith}. */
+  void compareWith(Object twin) {
+    try {
+      fields.compareWith(twin);
+    } catch (RuntimeException | LinkageError e) {
+      throw cannotBeStored(e);
+    }
+  }
+
   @Override
   long version() {
     return DurableFields.VERSION;

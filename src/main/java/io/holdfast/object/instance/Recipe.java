@@ -246,8 +246,7 @@ public final class Recipe implements Cloneable {
   /** @param shared null if the instance has layouts of its own */
   InstanceState stateOf(Object instance, StateLayouts shared) {
     if (!(instance instanceof StateForm)) {
-      return !storesFields ? null : new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get()),
-          shared == null ? null : shared.fields);
+      return storesFields ? fieldsOf(instance, shared) : null;
     }
     try {
       return new FormState(instance,
@@ -255,6 +254,25 @@ public final class Recipe implements Cloneable {
     } catch (IllegalArgumentException wrongForm) {
       throw new Failed("TypeError", wrongForm.getMessage());
     }
+  }
+
+  /** Only a second instance shows what the factory gives to all keys, so the first of each class gets a twin. */
+  private FieldState fieldsOf(Object instance, StateLayouts shared) {
+    FieldState state = new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get()),
+        shared == null ? null : shared.fields);
+    if (shared != null && !shared.compared.contains(instance.getClass())) {
+      Object twin = newInstance();
+      if (twin == instance) {
+        throw new Failed("TypeError", "its factory has returned the same instance twice; let it make a new one");
+      }
+      try {
+        state.compareWith(twin);
+      } finally {
+        PlainObject.close(name, twin);
+      }
+      shared.compared.add(instance.getClass());
+    }
+    return state;
   }
 
   /**
