@@ -88,7 +88,7 @@ class DependencyDirectionTest {
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "archive", "undo", "testing", "spring", "actor")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host", "actor")
-        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "undo", "spring")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "undo", "testing", "spring")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
             "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",

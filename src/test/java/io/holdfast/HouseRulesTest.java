@@ -190,7 +190,7 @@ class HouseRulesTest {
     assertThat(classesWith("executeBlocking\\w*\\(|::executeBlocking|blockingHandler\\(|\\.fileSystem\\(\\)"
         + "|[wW]orkerPool\\(\\)|commonPool\\(|parallelStream\\(")).as("use OwnThreads")
         .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ContextActivity", "ObjectDeployment",
-            "ObjectVerticle", "PerKeyClass", "InstanceLife");
+            "ObjectVerticle", "PerKeyClass", "InstanceLife", "KitInstance");
   }
 
   /** The exceptions read what older versions or other libraries say, or which object an error is about. */

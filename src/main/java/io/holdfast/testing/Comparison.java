@@ -1,11 +1,13 @@
 package io.holdfast.testing;
 
+import io.holdfast.actor.plain.PerKeyRules;
 import io.holdfast.testing.DurableKit.Deployment;
 import io.holdfast.host.RecipeDeployment;
 import io.holdfast.testing.KitInstance.Outcome;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.instance.StateLayouts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Vertx;
@@ -32,6 +34,7 @@ public final class Comparison {
   private final Vertx vertx;
   private final Recipe recipe;
   private final TypeModel model;
+  private final StateLayouts layouts; // null unless it has an object for each key
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> unstored = new LinkedHashSet<>(); // the fields that a restore has changed, as it may
   private List<ScriptedCall> calls = List.of();
@@ -43,7 +46,7 @@ public final class Comparison {
    *
    * @param answer null if local instances do not agree on one
    * @param state what was stored after the call, as JSON
-   * @param fields after the call; null if a timer or a thread may have been changing them
+   * @param fields after the call; null if it was taken back, or if a timer or a thread may have been changing them
    */
   record Seen(ScriptedCall call, KitAnswer answer, long version, byte[] state, FieldPicture fields)
       implements Serializable {
@@ -59,8 +62,12 @@ public final class Comparison {
   public Comparison(Vertx vertx, Deployment deployment) {
     this.vertx = vertx;
     recipe = deployment.on(vertx).recipe().filter(Recipe::hasState).orElseThrow(() -> new IllegalArgumentException(
-        "the deployment stores nothing; give the kit one of SharedVerticle.durable"));
+        "the deployment stores nothing; give the kit one of SharedVerticle.durable or perKey"));
     model = RecipeDeployment.typeOf(recipe).model();
+    layouts = recipe.isPerKey() ? new StateLayouts() : null;
+    if (recipe.isPerKey()) {
+      PerKeyRules.check(recipe, model).ifPresent(warnings::add);
+    }
   }
 
   public String name() {
@@ -107,6 +114,10 @@ public final class Comparison {
 
   /** Restores after every call. Returns what the new JVM needs. */
   List<Seen> inFirstJvm(List<ScriptedCall> script) {
+    if (recipe.isPerKey() && script.stream().anyMatch(ScriptedCall::waits)) {
+      warnings.add("the test waits for a change outside a call, which an object of perKey loses if it leaves the heap "
+          + "first. Let the method return a Future that completes after the change");
+    }
     List<KitAnswer> before = localAnswers(script);
     List<Outcome> outcomes = new ArrayList<>();
     at("on an instance that is stored", -1);
@@ -195,8 +206,9 @@ public final class Comparison {
     }
     unstored.addAll(FieldPicture.differences(original.unstored(), copy.unstored()));
     List<String> paths = new ArrayList<>(FieldPicture.differences(original.stored(), copy.stored()));
-    if (isFromOtherJvm && !paths.isEmpty()) { // a field may hold a hash code, which is right if it is this JVM's
-      paths.retainAll(Set.copyOf(FieldPicture.differences(localFields().stored(), copy.stored())));
+    FieldPicture local = isFromOtherJvm && !paths.isEmpty() ? localFields() : null;
+    if (local != null) { // a field may hold a hash code, which is right if it is this JVM's
+      paths.retainAll(Set.copyOf(FieldPicture.differences(local.stored(), copy.stored())));
     }
     if (!paths.isEmpty()) {
       String path = paths.get(0);
@@ -217,7 +229,7 @@ public final class Comparison {
   }
 
   private KitInstance newInstance() {
-    return new KitInstance(vertx, recipe, model);
+    return new KitInstance(vertx, recipe, model, layouts);
   }
 
   private void at(String newStage, int call) {

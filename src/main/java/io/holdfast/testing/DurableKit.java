@@ -40,7 +40,11 @@ public final class DurableKit {
     this.script = script;
   }
 
-  /** A kit for a durable object, or for a singleton with a {@code StateForm}. */
+  /**
+   * A kit for a durable object, for a singleton with a {@code StateForm}, or for the key "1" of
+   * {@link SharedVerticle#perKey}. There a method that throws changes nothing, so the local instance is then made anew
+   * and gets the earlier calls again.
+   */
   public static DurableKit of(Deployment deployment) {
     return new DurableKit(new KitScript(Objects.requireNonNull(deployment, "deployment")));
   }

@@ -1,21 +1,24 @@
 package io.holdfast.testing;
 
+import io.holdfast.actor.plain.OwnHandlers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.instance.StateLayouts;
 import io.holdfast.object.instance.TrialInstance;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.value.ValueJson;
-import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,9 @@ import java.util.function.Supplier;
 /**
  * One instance in a verticle of its own, so that its timers end with it. It runs on a worker, where a class may block.
  * The methods block, and throw {@link KitFailure}.
+ *
+ * <p>With {@code perKey}, a method that throws changes nothing. The next call then gets a new instance: a stored one is
+ * restored, and a local one repeats the calls that have returned.
  */
 final class KitInstance implements AutoCloseable {
   private static final long STEP_SECONDS = 30;
@@ -34,24 +40,37 @@ final class KitInstance implements AutoCloseable {
   private final Vertx vertx;
   private final Recipe recipe;
   private final TypeModel model;
+  private final StateLayouts layouts; // null unless it has an object for each key
   private final String deployment;
-  private volatile Context context;
+  private final List<ScriptedCall> returned = new ArrayList<>();
+  private boolean isSpoilt;
+  private volatile OwnHandlers handlers; // null unless it has an object for each key
+  private volatile ContextInternal ofVerticle;
+  private volatile ContextInternal context;
   private volatile TrialInstance trial; // null until the factory has returned
 
   /** @param fields null unless they were asked for */
   record Outcome(KitAnswer answer, StateBecame stored, FieldPicture fields) {
   }
 
-  KitInstance(Vertx vertx, Recipe recipe, TypeModel model) {
+  KitInstance(Vertx vertx, Recipe recipe, TypeModel model, StateLayouts layouts) {
     this.vertx = vertx;
     this.recipe = recipe;
     this.model = model;
+    this.layouts = layouts;
     Deployable empty = its -> {
-      context = its;
+      ofVerticle = (ContextInternal) its;
+      context = recipe.isPerKey() ? withOwnHandlers(ofVerticle) : ofVerticle;
       return Future.succeededFuture();
     };
     deployment = await(vertx.deployVerticle(empty, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)
         .setClassLoader(Thread.currentThread().getContextClassLoader())));
+  }
+
+  private ContextInternal withOwnHandlers(ContextInternal its) {
+    handlers = new OwnHandlers(its.closeFuture(), recipe.type());
+    return its.toBuilder().withThreadingModel(its.threadingModel()).withEventLoop(its.nettyEventLoop())
+        .withCloseFuture(handlers).withWorkerPool(its.workerPool()).build();
   }
 
   /** Makes an instance that is never stored. */
@@ -86,14 +105,48 @@ final class KitInstance implements AutoCloseable {
 
   private void restore(StateBecame stored) {
     trial = new TrialInstance(recipe);
-    trial.begin(stored);
+    trial.begin(stored, layouts);
   }
 
   /** @param isLast whether to take a picture of the fields, after which the instance must get no call */
   Outcome call(ScriptedCall call, boolean isLast) {
+    if (isSpoilt) {
+      renew();
+    }
+    Outcome outcome = make(call, isLast);
+    isSpoilt = isTakenBack(outcome.answer, call.in(model));
+    if (recipe.isPerKey() && outcome.answer.thrown() == null) {
+      returned.add(call);
+    }
+    return outcome;
+  }
+
+  private boolean isTakenBack(KitAnswer answer, OperationModel operation) {
+    return recipe.isPerKey() && answer.thrown() != null && !operation.reads();
+  }
+
+  private void renew() {
+    StateBecame stored = now(() -> {
+      end();
+      return trial.stored();
+    });
+    context = withOwnHandlers(ofVerticle);
+    if (stored != null) {
+      begin(stored);
+    } else {
+      beginLocal();
+      returned.forEach(call -> make(call, false));
+    }
+  }
+
+  private Outcome make(ScriptedCall call, boolean isLast) {
     OperationModel operation = call.in(model);
     Function<KitAnswer, Outcome> finish = answer -> {
-      if (!operation.reads() || call.waits()) {
+      if (isTakenBack(answer, operation)) {
+        return new Outcome(answer, trial.stored(), null);
+      } else if (handlers != null && handlers.refusal() != null) {
+        throw new KitFailure("a host refuses it: " + handlers.refusal(), null);
+      } else if (!operation.reads() || call.waits()) {
         trial.store();
       }
       return new Outcome(answer, trial.stored(), isLast ? picture() : null);
@@ -187,12 +240,19 @@ final class KitInstance implements AutoCloseable {
     }
   }
 
+  private void end() {
+    if (trial != null) {
+      trial.close();
+    }
+    if (handlers != null) {
+      handlers.endAll();
+    }
+  }
+
   @Override
   public void close() {
     await(onContext(() -> {
-      if (trial != null) {
-        trial.close();
-      }
+      end();
       return vertx.undeploy(deployment);
     }));
   }

@@ -103,6 +103,53 @@ class DurableKitTest {
             "drawer(): a host refuses it: 'desk' is durable", "has no field 'indx'");
   }
 
+  public static class Wallet {
+    final transient Vertx vertx;
+    Object note;
+    long balance;
+
+    Wallet(Vertx vertx) {
+      this.vertx = vertx;
+    }
+
+    public long pay(long amount) {
+      balance += amount;
+      if (amount < 0) {
+        note = new StringWriter(); // which nothing stores
+        vertx.setTimer(3_600_000, id -> balance = 0);
+        throw new IllegalArgumentException("a negative amount");
+      }
+      return balance;
+    }
+
+    public Future<Long> payLater(long amount) {
+      return Future.<Long>future(due -> vertx.setTimer(1, id -> due.complete(amount))).map(this::pay);
+    }
+
+    public void expire() {
+      vertx.setTimer(3_600_000, id -> balance = 0);
+    }
+  }
+
+  private static DurableKit wallets() {
+    return DurableKit.of(vertx -> SharedVerticle.perKey("wallet", Wallet.class, key -> new Wallet(vertx)));
+  }
+
+  @Test
+  void aMethodOfAKeyThatThrowsChangesNothing() {
+    DurableKit kit = wallets().call("pay", -1).call("pay", 10).call("payLater", -3).call("pay", -4).call("payLater", 1);
+    assertThat(kit.verify()).isEmpty();
+    assertThat(kit.until(Duration.ZERO, 11, "pay", 0).verify()).singleElement().asString().contains("outside a call");
+  }
+
+  @Test
+  void whatAHostRefusesOfAKeyFails() {
+    assertThatThrownBy(wallets().call("pay", 1).call("expire")::verify).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("expire(): a host refuses it", "a timer of the object is still pending");
+    assertThatThrownBy(DurableKit.of(vertx -> SharedVerticle.perKey("desk", Desk.class, key -> new Desk()))::verify)
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("listen takes a listener");
+  }
+
   @Test
   void aTimerThatNoHookStartsAgainIsMissed() {
     assertThatThrownBy(DurableKit.of(vertx -> SharedVerticle.durable("sales", Sales.class, () -> new Sales(vertx)))

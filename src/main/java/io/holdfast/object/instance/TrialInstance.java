@@ -31,10 +31,11 @@ public final class TrialInstance implements AutoCloseable {
    * Makes the instance durable.
    *
    * @param earlier the state to restore; null for a new object
+   * @param shared null unless it has an object for each key
    * @throws HoldfastException if a host could not run the object
    */
-  public void begin(StateBecame earlier) {
-    state = recipe.stateOf(instance);
+  public void begin(StateBecame earlier, StateLayouts shared) {
+    state = recipe.stateOf(instance, shared);
     stored = earlier;
     keep(earlier == null ? state.first() : state.take(earlier.version(), earlier.state()));
   }

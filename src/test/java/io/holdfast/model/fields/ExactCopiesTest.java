@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was acknowledged comes back, whatever the classes in the state would say to it now. */
 class ExactCopiesTest {
+  private static final FieldChoice ALL = new FieldChoice(Set.of(), Set.of());
+
   @AfterEach
   void turnTheClockBack() {
     HardFields.IS_LATER.remove();
@@ -33,7 +35,20 @@ class ExactCopiesTest {
   @ParameterizedTest
   @MethodSource("cases")
   <T> void aStateComesBackThroughTwoRestores(Case<T> each) {
-    restoreTwice(each, stored(each.factory(), each.calls()));
+    restoreTwice(each, stored(each.factory(), each.calls()), null);
+  }
+
+  /** Another key, which has only what the factory makes, must not notice that. */
+  @ParameterizedTest
+  @MethodSource("cases")
+  <T> void itComesBackWithTheLayoutsOfOtherKeys(Case<T> each) {
+    SharedLayouts shared = new SharedLayouts();
+    DurableFields untouched = new DurableFields(each.factory().get(), ALL, shared);
+    untouched.compareWith(each.factory().get());
+    assertThat(untouched.changed()).isNotNull();
+
+    restoreTwice(each, stored(each.factory(), each.calls()), shared);
+    assertThat(untouched.changed()).as("the state of the other key").isNull();
   }
 
   /** Another JVM has written these, so its hash codes were different. */
@@ -46,15 +61,15 @@ class ExactCopiesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("released")
   <T> void aStateOfTheFirstReleaseWithDurableFieldsOpensWhole(Case<T> each, String json) {
-    restoreTwice(each, (DictValue) ValueJson.fromText(json));
+    restoreTwice(each, (DictValue) ValueJson.fromText(json), null);
   }
 
-  private static <T> void restoreTwice(Case<T> each, DictValue first) {
+  private static <T> void restoreTwice(Case<T> each, DictValue first, SharedLayouts shared) {
     DictValue state = first;
     for (int restores = 0; restores < 2; restores++) {
       HardFields.IS_LATER.set(true);
       T copy = each.factory().get();
-      DurableFields fields = new DurableFields(copy, Set.of());
+      DurableFields fields = new DurableFields(copy, ALL, shared);
       assertThat(fields.restore(state)).isEmpty();
       DictValue next = fields.changed();
       assertThat(fields.changed()).as("an idle object writes nothing").isNull();
