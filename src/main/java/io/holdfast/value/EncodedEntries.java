@@ -28,6 +28,12 @@ public final class EncodedEntries extends AbstractMap<Value, Value> {
     return new DictValue(new EncodedEntries(new StateJson(json, json.length, depth)));
   }
 
+  /** The same dict with the {@link Weight} that it has once it is parsed, instead of the length of its JSON. */
+  public static DictValue withParsedWeight(DictValue dict) {
+    return !(dict.entries() instanceof EncodedEntries own) ? dict
+        : new DictValue(new EncodedEntries(own.encoded.withWeight(Weight.ofJson(own.encoded.bytes))));
+  }
+
   private Map<Value, Value> parsed() {
     if (parsed == null) {
       parsed = ((DictValue) ValueJson.fromBytes(encoded.bytes)).entries();

@@ -28,6 +28,10 @@ public final class StateJson {
     this.weight = weight;
   }
 
+  StateJson withWeight(long other) {
+    return new StateJson(bytes, other, depth);
+  }
+
   /**
    * Whether the state is a record of a few whole numbers, flags, nulls and short texts. Such a state needs no JSON
    * before the journal writes it: it is within all limits, and {@link #isSurelySame} never misses its equal.

@@ -16,6 +16,7 @@ public final class Weight {
   /** The Java objects of a value, and its share of those of its container. */
   private static final long AROUND_VALUE = 56;
   private static final long UNKNOWN = -1;
+  private static final int DIGITS_OF_LONG = 18;
 
   private Weight() {
   }
@@ -41,6 +42,27 @@ public final class Weight {
       }
     }
     return scale.weight;
+  }
+
+  /** The weight of the value with this compact JSON. Only escapes, tags and huge numbers make it parse that. */
+  static long ofJson(byte[] json) {
+    long weight = SCALAR;
+    boolean isInText = false;
+    int digits = 0;
+    for (int i = 0; i < json.length; i++) {
+      byte next = json[i];
+      digits = !isInText && next >= '0' && next <= '9' ? digits + 1 : 0;
+      if (next < 0 || next == '\\' || next == '$' && json[i - 1] == '"' || digits > DIGITS_OF_LONG) {
+        return of(ValueJson.fromBytes(json), Long.MAX_VALUE);
+      } else if (next == '"') {
+        isInText = !isInText;
+      } else if (isInText) {
+        weight++;
+      } else if (next == ',' || next == ':' || next == '[' && json[i + 1] != ']' || next == '{' && json[i + 1] != '}') {
+        weight += SCALAR; // of the part that follows
+      }
+    }
+    return weight;
   }
 
   /** About the heap that the value takes if it shares nothing with others. */

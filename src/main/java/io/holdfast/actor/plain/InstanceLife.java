@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.instance.KeyedInstance;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -125,8 +126,9 @@ final class InstanceLife {
     }
   }
 
+  /** Followers and restarts parse the state, and must count the same bytes for its quota. */
   static StateSet stateOf(KeyedInstance instance, DictValue state) {
-    return state == null ? null : new StateSet(instance.version() + 1, state);
+    return state == null ? null : new StateSet(instance.version() + 1, EncodedEntries.withParsedWeight(state));
   }
 
   /** Why the call that has just run must not end; null if it may. */
