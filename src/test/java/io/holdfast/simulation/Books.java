@@ -13,9 +13,11 @@ import io.holdfast.value.StringValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -35,6 +37,7 @@ final class Books {
   private final Promises promises;
   private final Map<Long, FactSheet> sheets = new TreeMap<>(); // by incarnation
   private final Map<String, List<Book>> histories = new HashMap<>();
+  private final Set<String> others = new HashSet<>(); // the actors that have facts here, but no books
   private final List<Asked> edits = new ArrayList<>();
   private final List<Consumer<BookChange>> watchers = new ArrayList<>();
   private final Map<String, Long> nextWorkMs = new HashMap<>(); // by customer; a run asks after each event
@@ -49,6 +52,11 @@ final class Books {
 
   void watch(Consumer<BookChange> watcher) {
     watchers.add(watcher);
+  }
+
+  /** For the audit of actors that are no customers. */
+  void keepFactsOf(List<String> actors) {
+    others.addAll(actors);
   }
 
   List<Book> history(String actor) {
@@ -107,13 +115,16 @@ final class Books {
   private void committed(StoredRecord record) {
     FactSheet sheet = sheets.get(record.incarnation());
     String actor = sheet == null ? null : sheet.actor;
-    if (record instanceof JournalRecord.Made made && histories.containsKey(made.object())) {
+    if (record instanceof JournalRecord.Made made
+        && (histories.containsKey(made.object()) || others.contains(made.object()))) {
       world.require(factsOf(made.object(), Object.class).findAny().isEmpty(),
           () -> made.object() + " is made again, though it has data");
       sheets.put(made.incarnation(), new FactSheet(made.object()));
     } else if (actor != null && record instanceof JournalRecord.Dropped) {
       world.require(sheet.parts.isEmpty(), () -> actor + " is dropped, though it has " + sheet.parts.keySet());
       sheets.remove(record.incarnation());
+    } else if (others.contains(actor) && record instanceof StoredRecord.Turn turn) {
+      turn.facts().forEach(fact -> sheet.apply(FactObject.STORED.facts().decode(fact)));
     } else if (actor != null && record instanceof StoredRecord.Turn turn) {
       Book before = of(actor);
       Book after = before;

@@ -9,6 +9,7 @@ import static io.holdfast.simulation.Workload.Kind.KEYS;
 import static io.holdfast.simulation.Workload.Kind.MESSAGES;
 import static io.holdfast.simulation.Workload.Kind.ORDERS;
 import static io.holdfast.simulation.Workload.Kind.PAUSES;
+import static io.holdfast.simulation.Workload.Kind.PER_KEY;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
 import static io.holdfast.simulation.Workload.Kind.RATES;
 import static io.holdfast.simulation.Workload.Kind.REFERENCES;
@@ -158,6 +159,8 @@ public final class PlantedBugsTest {
         "«owner.durable()».onSuccess", "io.vertx.core.Future.succeededFuture()", "before it was durable"),
     HIDES_THE_GAP_OF_A_FAILOVER(REFERENCES, "object.reference.ListenerTable",
         "if («isNew» || isInherited && ", "!isNew", "heard"),
+    KEEPS_THE_INSTANCE_OF_A_KEY_THAT_HAS_THROWN(PER_KEY, "actor.plain.PerKeyCode",
+        "«!keepsInstance» ||", "false", ""),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
         "change.after.summary().hasMessages()", "change.after.summary().waiting() > 0", "the senders on disk"),
     DELIVERS_AN_OUTCOME_AFTER_A_DELETION(DELETIONS, "actor.store.Outcomes",

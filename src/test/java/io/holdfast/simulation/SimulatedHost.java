@@ -51,6 +51,7 @@ final class SimulatedHost {
   final SimulatedLog log; // of partition 0; null if it has no data directory
   /** The thread of the worker pools that deployments name; null until one does. */
   SimulatedThread namedPool;
+  Vertx vertx; // null before it starts
   long usedHeap;
   /** Its listeners are closed. */
   boolean isStopping;
@@ -82,7 +83,7 @@ final class SimulatedHost {
   }
 
   void start(SimulatedNetwork network, int partitions, int expected, Deployment classes) {
-    Vertx vertx = vertx();
+    vertx = newVertx();
     HostOptions options = new HostOptions().setPartitions(partitions).setQuotas(List.of(Quota.ofNames("customer/*")))
         .setReplaceAfterMs(SimulatedCluster.REPLACE_AFTER_MS);
     classes.types.forEach(options::addType);
@@ -97,7 +98,7 @@ final class SimulatedHost {
         .compose(deployed -> Host.start(vertx, options, starting -> host = starting, platform)).onComplete(ready));
   }
 
-  private Vertx vertx() {
+  private Vertx newVertx() {
     SimulatedThread loop = thread();
     SimulatedThread worker = thread();
     io.vertx.core.spi.transport.Transport sockets = io.vertx.core.transport.Transport.NIO.implementation();

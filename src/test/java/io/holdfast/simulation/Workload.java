@@ -38,7 +38,8 @@ abstract class Workload {
     PAUSES(PausesWorkload::new),
     FAILURES(FailuresWorkload::new),
     CLASSES(ClassesWorkload::new),
-    REFERENCES(ReferencesWorkload::new);
+    REFERENCES(ReferencesWorkload::new),
+    PER_KEY(PerKeyWorkload::new);
 
     final Function<Scene, Workload> factory;
 
