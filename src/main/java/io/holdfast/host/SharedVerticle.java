@@ -82,7 +82,7 @@ public final class SharedVerticle implements Deployable {
    * lost, another one calls the factory, and gives the new instance the stored fields. Undeploying keeps them.
    *
    * <p>Transient fields, and dependencies such as loggers, locks and clients, come from the factory. A class that
-   * implements {@code StateForm} stores that instead of its fields. A state may have 1 MiB as JSON.
+   * implements {@code StateForm} stores that instead of its fields. By default it may have 1 MiB as JSON.
    *
    * @param type has the methods that callers can use
    * @param factory makes a new instance each time, and only on the active node. It runs where the methods run
