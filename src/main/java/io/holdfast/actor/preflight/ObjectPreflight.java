@@ -141,8 +141,8 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     try { // a new key, which also shows the faults of a class that has none yet
       addWarnings(recipe, 1, asOnANode(recipe, () -> recipe.tryOut(0, null, layouts)));
     } catch (HoldfastException unfit) { // but a factory may rightly refuse a key that is made up
-      report.add(recipe.name(), OBJECT, unfit.getMessage().startsWith("its factory has thrown") ? Severity.UNCHECKED
-          : Severity.STUCK, "new keys. For a made-up key, " + unfit.getMessage());
+      report.add(recipe.name(), OBJECT, Recipe.isThrownByUser(unfit) ? Severity.UNCHECKED : Severity.STUCK,
+          "new keys. For a made-up key, " + unfit.getMessage());
     }
     try {
       HostPages.begin(after -> host.states(recipe.name(), after.orElse("")), StatePage::next, page ->

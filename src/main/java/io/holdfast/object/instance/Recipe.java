@@ -232,6 +232,11 @@ public final class Recipe implements Cloneable {
     }
   }
 
+  /** Whether a factory or a hook has thrown, rather than Holdfast has refused what it made. */
+  public static boolean isThrownByUser(HoldfastException failure) {
+    return failure.getSuppressed().length > 0;
+  }
+
   private static Failed thrownBy(String code, Throwable thrown) {
     Failed failed = new Failed(thrown.getClass().getName(), "its " + code + " has thrown " + thrown);
     failed.addSuppressed(thrown);
