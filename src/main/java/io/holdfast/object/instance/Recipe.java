@@ -234,7 +234,7 @@ public final class Recipe implements Cloneable {
 
   /** Whether a factory or a hook has thrown, rather than Holdfast has refused what it made. */
   public static boolean isThrownByUser(HoldfastException failure) {
-    return failure.getSuppressed().length > 0;
+    return failure instanceof Failed failed && !failed.type().equals("TypeError");
   }
 
   private static Failed thrownBy(String code, Throwable thrown) {
