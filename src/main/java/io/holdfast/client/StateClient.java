@@ -196,6 +196,10 @@ final class StateClient {
       DictValue seen = converted != null ? converted : stored.state().orElse(null);
       if (now.exists() && isTyped) {
         requireWhole(stored.actor(), seen, type);
+        if (now.view().reader().isOfFields(stored.version()) && !StateModel.toValue(now.state()).equals(seen)) {
+          throw new BadArguments("'" + stored.actor() + "' was not changed: " + type.getName() + " has further fields, "
+              + "or would store them in another form than their class does; mend it as a Map");
+        }
       }
       // The host has the error for an actor without a state.
       Value mended = !now.exists() ? DictValue.of() : StateModel.edit(seen, type,

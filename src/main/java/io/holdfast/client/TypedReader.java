@@ -104,6 +104,10 @@ final class TypedReader {
     return classes != null && stored != 0 && stored != version;
   }
 
+  boolean isOfFields(long stored) {
+    return reads.isOfFields(stored);
+  }
+
   /** Null if it takes what is stored. */
   StateReader describe(boolean withSchema) {
     return classes == null ? null : new StateReader(versions, Optional.of(classes.fields()),

@@ -25,6 +25,12 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ClassSchema {
   /** The largest document that a host takes from a worker, or remembers. */
   public static final int MOST_BYTES = 256 << 10;
+  /**
+   * What a cluster remembers of a plain class, so that readers and hosts without the class know that its type has
+   * fields. It declares nothing, and no state has its version, so those who do not know it never apply it.
+   */
+  public static final ClassSchema OF_FIELDS =
+      parse(DictValue.of("version", 0, "x-fields", true, "state", DictValue.of("properties", DictValue.of())));
 
   /** An operation or a task. Its parameters are the fields of a record. */
   public record CallSchema(Fields parameters, Type result, List<String> formerly) {

@@ -69,7 +69,7 @@ final class RunningForms {
       ActorSchemas said = retries.read(() -> host.actorSchemas(type)).await();
       return Stream.concat(said.remembered().stream(), said.running().stream()).map(ClassSchema::parse).toList();
     });
-    return all.isEmpty() ? null : all.get(all.size() - 1);
+    return all.isEmpty() || all.get(all.size() - 1).isOfFields() ? null : all.get(all.size() - 1);
   }
 
   /** Has the states of a page converted in a few calls. */

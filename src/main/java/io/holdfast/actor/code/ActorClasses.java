@@ -128,6 +128,8 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     ofWorkers.values().forEach(one -> now.put(one.name(), one));
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
     now.forEach((name, one) -> one.schema().filter(its -> !its.isOutline()).ifPresent(its -> schemas.note(name, its)));
+    now.forEach((name, one) -> one.stateSchema().filter(ClassSchema::isOfFields)
+        .ifPresent(its -> schemas.note(name, ClassSchema.OF_FIELDS)));
     byType = now;
     types.clear();
     Map<String, TaskCode> code = new HashMap<>();

@@ -48,6 +48,8 @@ public final class ReaderVersions {
   /** Null unless the class has only this schema, and so converts no states. */
   final ClassSchema ofPlainClass;
   final List<ClassSchema> known;
+  /** Whether the states are the fields of a plain class that this host does not have. */
+  final boolean lacksPlainClass;
   final Warnings warnings;
   private final BatchConverter converter;
 
@@ -122,6 +124,7 @@ public final class ReaderVersions {
     running = code == null ? null : code.schema().orElse(null);
     ofPlainClass = code == null || running != null ? null : code.stateSchema().orElse(null);
     known = classes.schemas().of(type);
+    lacksPlainClass = code == null && !known.isEmpty() && known.get(known.size() - 1).isOfFields();
     warnings = code == null ? new Warnings() : code.warnings();
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -72,6 +73,11 @@ public final class StateColumn {
   /** Its {@link SortKey}, ascending. */
   public String key() {
     StatePart part = reader.latest.size() == 1 ? reader.latest.get(0).unwrapped() : null;
+    if (reader.view.isOfPlainClass && !reader.mayBeUnknown && part != null && part.value() instanceof StringValue
+        && !(part.member() instanceof Type.Single)) {
+      throw new BadArguments("cannot sort by '" + reader.path + "': it is stored as text, but may be a decimal or a "
+          + "time. Declare its field as a String, a BigDecimal or an Instant, or write ? behind the name to sort text");
+    }
     return SortKey.of(part != null && typeOf(part) instanceof Type.Single type ? type.key(type.read(part.value()))
         : null);
   }

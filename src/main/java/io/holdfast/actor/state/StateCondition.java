@@ -69,7 +69,7 @@ public final class StateCondition {
   final ClassView view;
   final boolean isAsStored; // it asks for what the class does not have, or says so
   List<StatePart> latest; // of a column
-  private final boolean mayBeUnknown;
+  final boolean mayBeUnknown;
   private final String operator;
   private final Type ofPart; // of an element, if the value is compared with each
   private final ComparedValue value;

@@ -6,6 +6,7 @@ import io.holdfast.actor.state.IndexRange.KeyBound;
 import io.holdfast.actor.state.ReaderVersions.Sight;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
@@ -59,6 +60,11 @@ public final class StateFilter {
     conditions.addAll(StateCondition.of(where, views));
     columns = paths.stream().map(path -> StateCondition.column(path, views)).toList();
     columns.forEach(each -> conditions.add(each.reader));
+    if (versions.lacksPlainClass && !conditions.stream().allMatch(each -> each.mayBeUnknown)) {
+      throw new Unavailable("only the class of '" + versions.type + "' can tell what its fields mean, and a host that "
+          + "leads its keys lacks it; deploy the class on every host, or write ? behind each name to compare what is "
+          + "stored");
+    }
     hidesNotes = hasNotes && !conditions.isEmpty();
   }
 

@@ -191,8 +191,7 @@ final class StatePath {
 
   /** Returns the stored field with which it begins, as {@link PlainFields} reads it. */
   DictValue plainIn(DictValue state, Type type) {
-    Value first = keyIn(state, type.core(), 0);
-    return PlainFields.of(state, type, key -> key.equals(first), steps.size() + 1);
+    return PlainFields.one(state, type, keyIn(state, type.core(), 0), steps.size() + 1);
   }
 
   /** Whether the state has the component with which the path begins. */

@@ -28,7 +28,8 @@ final class DeclaredTypes {
     return objects.call("", "actor_schemas", Arguments.positional(Value.of(String.valueOf(ActorNames.type(actor)))),
         TIMEOUT).map(answer -> JavaValues.toJava(answer, ActorSchemas.class))
         .map(all -> Stream.concat(all.remembered().stream(), all.running().stream()).map(ClassSchema::parse)
-            .filter(each -> version == 0 || each.version() == version).reduce((earlier, later) -> later).orElse(null))
+            .filter(each -> version == 0 || each.version() == version).reduce((earlier, later) -> later)
+            .filter(latest -> !latest.isOfFields()).orElse(null))
         .otherwiseEmpty();
   }
 }

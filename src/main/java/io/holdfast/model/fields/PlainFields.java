@@ -37,22 +37,28 @@ public final class PlainFields {
   private static final int DEEPEST = 200;
 
   private final DictValue state;
+  private final Type ofUndeclared; // null if such fields stay as they are stored
   private Map<Value, DictValue> byId; // null until a reference is met
   private int parts;
   private int depth;
 
-  private PlainFields(DictValue state) {
+  private PlainFields(DictValue state, Type ofUndeclared) {
     this.state = state;
+    this.ofUndeclared = ofUndeclared;
+  }
+
+  /** Reads the fields that a record has. @throws IllegalArgumentException if they have no such form */
+  public static DictValue of(DictValue state, Type record) {
+    return new PlainFields(state, null).fields(state, record.core(), every -> true, Integer.MAX_VALUE);
   }
 
   /**
-   * Returns the wanted fields of a state.
+   * The same for one field, with what subclasses have added.
    *
    * @param levels objects and maps that are nested deeper stay as they are stored
-   * @throws IllegalArgumentException if they have no such form
    */
-  public static DictValue of(DictValue state, Type type, Predicate<Value> isWanted, int levels) {
-    return new PlainFields(state).fields(state, type.core(), isWanted, levels);
+  public static DictValue one(DictValue state, Type type, Value name, int levels) {
+    return new PlainFields(state, Type.ANYTHING).fields(state, type.core(), key -> key.equals(name), levels);
   }
 
   private Value read(Value stored, Type declared, int levels) {
@@ -72,11 +78,7 @@ public final class PlainFields {
     if (!(stored instanceof DictValue dict)) {
       return type instanceof Constants constants ? Objects.requireNonNullElse(constants.read(stored), stored) : stored;
     }
-    // A client cannot tell an actor's state from fields, and a map there may have a key such as that of JSON-LD.
-    boolean mayBeHolder = dict.get(CLASS) != null || type instanceof Type.Single || dict.get(VALUE) == Value.none()
-        || ValueParts.hasParts(dict.get(VALUE));
-    Value inner = dict.get(SAME) != null ? withId(dict.get(SAME)) : dict.get(ITEMS) != null ? dict.get(ITEMS)
-        : mayBeHolder ? dict.get(VALUE) : null;
+    Value inner = dict.get(SAME) != null ? withId(dict.get(SAME)) : dict.get(dict.get(ITEMS) != null ? ITEMS : VALUE);
     if (inner != null) {
       return read(inner, type, levels);
     } else if (dict.get(DATA) != null || levels == 0) {
@@ -115,7 +117,7 @@ public final class PlainFields {
     stored.entries().forEach((key, value) -> {
       if (isWanted.test(key)) {
         Value name = nameIn(type, key, stored);
-        Type its = type.part(name);
+        Type its = type.part(name) != null ? type.part(name) : ofUndeclared;
         Value own = value instanceof DictValue renamed && renamed.get(NOW) != null
             ? stored.entries().getOrDefault(renamed.get(NOW), value) : value;
         plain.put(name, its == null ? own : read(own, its, levels - 1));

@@ -48,18 +48,15 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked();
   }
 
-  public <S> S state(long version, Value stored, Class<S> type) {
-    return StateModel.toJava(read(version, plain(stored, type), type, ClassSchema::state), type);
+  /** Whether a state of this version is the fields of a plain class, with their Java names and their wrappers. */
+  public boolean isOfFields(long version) {
+    return running == null && version == 1 && known.contains(ClassSchema.OF_FIELDS);
   }
 
-  /** Without a schema, it may be the fields of a plain class, which have their Java names. */
-  private Value plain(Value stored, Class<?> type) {
-    try {
-      return running == null && stored instanceof DictValue fields && JavaSchemas.of(type).isRecord()
-          ? PlainFields.of(fields, JavaSchemas.of(type), every -> true, Integer.MAX_VALUE) : stored;
-    } catch (IllegalArgumentException ofAnotherForm) {
-      return stored;
-    }
+  public <S> S state(long version, Value stored, Class<S> type) {
+    Value plain = isOfFields(version) && stored instanceof DictValue fields && JavaSchemas.of(type).isRecord()
+        ? PlainFields.of(fields, JavaSchemas.of(type)) : stored;
+    return StateModel.toJava(read(version, plain, type, ClassSchema::state), type);
   }
 
   public <V> V entry(String name, long version, Value stored, Class<V> type) {
