@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.PastTurn.PastReminder;
 import io.holdfast.overview.PastTurn.ReminderChange;
@@ -129,6 +130,18 @@ final class RemindersWorkload extends Workload {
       waiting.put(plan.id, plan.notBefore(nextMs));
       repeated.reach(plan.actor);
     }
+  }
+
+  /** Leaves a reminder that is due long before the kept answer of its call expires. */
+  @Override
+  void beforeRest(SimulatedClient client) {
+    long periodMs = Duration.ofHours(1).toMillis();
+    books.all().stream().filter(Book::exists).findFirst().ifPresent(book -> {
+      Plan plan = new Plan("night", book.actor(), "n", periodMs, 1, world.wallMs() + periodMs);
+      asked.put(plan.id, plan);
+      world.failureOf(scene.expect(plan.id, client.call(new IdempotencyKey(plan.id), plan.actor, "plan",
+          SimulatedClient.values(plan.id, plan.name, periodMs, plan.periods))));
+    });
   }
 
   @Override
