@@ -40,9 +40,9 @@ class RestoredClassesTest {
   @Test
   void noneDiffers() {
     assertThat(ForeignClasses.ofLibraries()).hasSizeGreaterThanOrEqualTo(40);
-    // The keys come first, because the restore of one durable object writes into what Joda shares within a JVM.
-    List<DurableKit> all = Stream.of(allPerKey(), ForeignClasses.ofJdk(), ForeignClasses.ofLibraries(),
-        ForeignClasses.withIdentityKeys(), HardClasses.withLibraryFields(), HardClasses.withTimersAndExecutors())
+    List<DurableKit> all = Stream.of(ForeignClasses.ofJdk(), ForeignClasses.ofLibraries(),
+        ForeignClasses.withIdentityKeys(), HardClasses.withLibraryFields(), HardClasses.withTimersAndExecutors(),
+        allPerKey())
         .flatMap(List::stream).toList();
     try (LogLines log = new LogLines(DurableKit.class.getName()).quiet()) {
       List<String> warnings = DurableKit.verifyAll(all);
