@@ -3,6 +3,7 @@ package io.holdfast.actor.plain;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.ActorState;
 import io.holdfast.host.SharedVerticle;
@@ -58,6 +59,25 @@ class KeyReadersTest extends HostPerTest {
         .hasMessageContaining("deploy the class");
     assertThat(await(objects.states("meter/", Map.class).where("total?", "9.5").toList())).hasSize(1);
     assertThat(await(objects.states("meter/", Counted.class).toList())).hasSize(1);
+  }
+
+  public static class Rated extends Meter {
+    private String stars = "three";
+  }
+
+  record Stars(String stars) {
+  }
+
+  @Test
+  void aRecordGetsNoMadeUpValueForAFieldThatIsNotStoredYet() {
+    String first = await(vertx.deployVerticle(SharedVerticle.perKey("meter", Meter.class, key -> new Meter())));
+    await(objects.call("meter/a", "add", BigDecimal.ONE));
+    await(vertx.undeploy(first));
+    await(vertx.deployVerticle(SharedVerticle.perKey("meter", Rated.class, key -> new Rated())));
+
+    assertThatThrownBy(await(objects.state("meter/a", Stars.class))::state).hasMessageContaining("holdfast migrate");
+    await(objects.call("meter/a", "add", BigDecimal.ONE));
+    assertThat(await(objects.state("meter/a", Stars.class)).state()).isEqualTo(new Stars("three"));
   }
 
   public static class Place {

@@ -79,7 +79,8 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     Supplier<List<Type>> versions = ReadPolicy.among(known, place);
     Type own = JavaSchemas.of(type);
     Type ofClass = running == null ? null : place.apply(running);
-    Strictness strictness = running != null && running.isStrict() ? Strictness.ALWAYS : Strictness.around(type);
+    Strictness strictness = running != null && running.isStrict() || isOfFields(version) ? Strictness.ALWAYS
+        : Strictness.around(type);
     Value seen = stored;
     if (ofClass != null && version == running.version()) {
       seen = ofClass.fields().names().equals(own.fields().names()) ? stored
