@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.server.HostVerticle;
@@ -26,10 +28,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A durable object that is large enough for edits, while its voters change from 0.8 to this version. */
+@Tag("lane:upgrades")
+@Tag("actor")
 @StartsCluster(electionTimeoutMs = 3_000)
 class StateEditsUpgradeIT {
   private static final Path RELEASED = Path.of("src/test/released/cdba6df2/host.jar").toAbsolutePath();
@@ -43,6 +48,7 @@ class StateEditsUpgradeIT {
   private ClusterOfHosts cluster;
   private SharedObjects objects;
   private long payments;
+  private boolean hasBranches; // at the voters of this version
 
   public static class Bank {
     private final long[] balances = new long[2_000];
@@ -65,6 +71,9 @@ class StateEditsUpgradeIT {
       Vertx own = Vertx.vertx();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> own.close().await()));
       own.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)).await();
+      if (Boolean.getBoolean("branches")) {
+        own.deployVerticle(SharedVerticle.perKey("branch", Bank.class, key -> new Bank())).await();
+      }
       own.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(new JsonObject(arguments[0]))).await();
       System.out.println("READY {}");
     }
@@ -80,7 +89,8 @@ class StateEditsUpgradeIT {
       config.put("limits", JsonObject.of("durableBytes", 16 << 20));
     }
     host.withOwnKey().runAs(BankNode.class, config.encode());
-    host.startedBy(HostJvm.javaFrom((isReleased ? RELEASED + File.pathSeparator : "") + HostJvm.CLASS_PATH, "-Xmx1g"));
+    host.startedBy(HostJvm.javaFrom((isReleased ? RELEASED + File.pathSeparator : "") + HostJvm.CLASS_PATH, "-Xmx1g",
+        "-Dbranches=" + (hasBranches && !isReleased)));
   }
 
   private void replace(TestHost host, boolean isReleased) throws Exception {
@@ -101,8 +111,8 @@ class StateEditsUpgradeIT {
     }
   }
 
-  @Test
-  void editsAndAHigherLimitWaitUntilNoVoterIsOfTheEarlierVersion() throws Exception {
+  /** Two voters have the earlier version, and the last has this one. */
+  private List<TestHost> startMixed() throws Exception {
     Files.writeString(directory.resolve("key"), TestHost.KEY);
     Files.writeString(directory.resolve("voters-secret"), "a secret that all hosts have");
     cluster = new ClusterOfHosts(directory);
@@ -113,6 +123,29 @@ class StateEditsUpgradeIT {
     install(hosts.get(2), false);
     cluster.startAll();
     objects = cluster.connect(vertx, hosts.toArray(TestHost[]::new));
+    return hosts;
+  }
+
+  @Test
+  @ReleaseTest
+  void votersOfTheEarlierVersionKeepTheKeysOfALaterOne() throws Exception {
+    hasBranches = true;
+    List<TestHost> hosts = startMixed();
+    payAt(hosts.get(2));
+    assertThat(await(objects.call("branch/north", "pay", 1))).isEqualTo(Value.of(1));
+    hosts.get(2).command().terminate().ended();
+    pay();
+    assertThat(failureOf(objects.call("branch/north", "pay", 1))).isInstanceOf(Unavailable.class);
+    replace(hosts.get(0), true);
+
+    hosts.get(2).start().awaitReady();
+    payAt(hosts.get(2));
+    assertThat(await(objects.call("branch/north", "pay", 1))).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void editsAndAHigherLimitWaitUntilNoVoterIsOfTheEarlierVersion() throws Exception {
+    List<TestHost> hosts = startMixed();
     payAt(hosts.get(2));
     assertThat(failureOf(objects.call("bank", "note", 2 << 20))).isInstanceOf(TooLarge.class);
     payAt(hosts.get(0));
