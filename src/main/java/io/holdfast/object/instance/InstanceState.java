@@ -29,6 +29,8 @@ abstract sealed class InstanceState permits FormState, FieldState {
   Look ahead;
   /** Null unless a {@link ChangeWatch} has the state. It then also repeats a look that has lost a race. */
   Runnable beforeLook;
+  /** Runs when the state was read and can be stored, before any other code of the instance. */
+  Runnable afterRead = () -> { };
   private final Class<?> type;
   private volatile List<String> warnings = List.of();
   private int classesSeen = -1;
@@ -134,6 +136,7 @@ abstract sealed class InstanceState permits FormState, FieldState {
   final DictValue compare() {
     wasRaced = false;
     DictValue changed = scope.apply(this::changedWithoutCall);
+    afterRead.run();
     review();
     return changed;
   }
@@ -164,6 +167,7 @@ abstract sealed class InstanceState permits FormState, FieldState {
   private Look lookInScope(boolean mayRepeat) {
     try {
       Look found = new Look(changed(), null, null);
+      afterRead.run();
       if (beforeLook != null) {
         review();
       }

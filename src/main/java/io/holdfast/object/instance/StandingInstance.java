@@ -257,6 +257,8 @@ public final class StandingInstance extends DescribedInstance {
       recipe.runHooks(instance, own);
       DictValue hooked = recipe.hasHooks() ? own.compare() : null;
       own.review();
+      own.afterRead = references::stateIsRead;
+      references.stateIsRead();
       return new Made(own, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(instance.getClass()));
     }
 
@@ -313,9 +315,6 @@ public final class StandingInstance extends DescribedInstance {
     private void found(DictValue changed) {
       if (!is(Phase.GONE) && changed != null) {
         unstored = new StateBecame(state.version(), changed);
-      }
-      if (is(Phase.SERVING) && !awaitsOperation()) {
-        references.stateIsRead();
       }
       storeSoon();
     }
@@ -645,9 +644,6 @@ public final class StandingInstance extends DescribedInstance {
         store(unstored);
       }
       refused = super.ran(operation);
-      if (refused == null) {
-        own.references.stateIsRead();
-      }
     } else if (!operation.reads()) {
       running().markFacts();
     }

@@ -59,6 +59,8 @@ class StoredReferencesTest {
 
     Future<Void> spoil();
 
+    Future<Void> spoilLater();
+
     Future<Ear> child();
 
     Future<Integer> listeners();
@@ -110,6 +112,10 @@ class StoredReferencesTest {
       sell("spoilt");
       ballast = "x".repeat(2 << 20);
       return Vertx.currentContext().owner().timer(20);
+    }
+
+    public void spoilLater() {
+      Vertx.currentContext().owner().setTimer(1, later -> spoil());
     }
 
     public Ear child() {
@@ -243,6 +249,31 @@ class StoredReferencesTest {
       assertThat(await(queue.get())).isEqualTo(Value.tuple(Value.of("accept"), Value.list(Value.of(item))));
     }
     assertThat(await(shop.unlisten(listener))).isTrue();
+  }
+
+  @Test
+  void listenersMissNothingWhenTheFirstCallsAfterARestartAreRefused() {
+    start(false);
+    await(shop.listen(heard::add));
+    restart();
+    heard.expect(MISSED);
+    for (int i = 0; i < 2; i++) {
+      assertThat(failureOf(shop.spoil())).isInstanceOf(TooLarge.class);
+    }
+    shop.sell("tea");
+    heard.expect("tea");
+  }
+
+  @Test
+  void listenersAreToldWhenTheChangeOfATimerIsTakenBack() {
+    start(false);
+    await(shop.listen(heard::add));
+    shop.spoilLater();
+    heard.expect("spoilt");
+    until("the change is found", () -> !await(client.host().overview()).stuck().isEmpty());
+    assertThat(failureOf(shop.sell("jam"))).isInstanceOf(TooLarge.class);
+    assertThat(await(shop.sell("tea"))).isEqualTo(1);
+    heard.expect(MISSED, "tea");
   }
 
   @Test
