@@ -98,7 +98,7 @@ public final class Expiry {
     timer = null;
     if (isOver()) {
       expire.run();
-    } else if (isSet() && nowMs() < dueMs) {
+    } else if (isSet() && turn.servedMs() < dueMs) {
       setTimer();
     } else if (!isHeldUp()) { // callers that wait in the object keep it
       begin();
@@ -112,7 +112,7 @@ public final class Expiry {
 
   /** Whether the object has to end now. */
   boolean isOver() {
-    return isSet() && nowMs() >= dueMs && !isWaitedIn() && !isHeldUp();
+    return isSet() && turn.servedMs() >= dueMs && !isWaitedIn() && !isHeldUp();
   }
 
   private boolean isHeldUp() {

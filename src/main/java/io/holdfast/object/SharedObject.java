@@ -345,6 +345,12 @@ public abstract class SharedObject<F> {
     return turn == null ? 0 : turn.nowMs(); // a copy for a batch is filled before it has a clock
   }
 
+  /** As {@link #nowMs}, but never later than a call came that still waits for the log. */
+  @ApiStatus.Internal
+  protected final long servedMs() {
+    return turn == null ? 0 : turn.servedMs();
+  }
+
   /** When the running call must be answered, on the clock of {@link #nowMs}; {@link Call#NO_DEADLINE} for never. */
   protected final long deadlineMs() {
     Call call = turn.current();

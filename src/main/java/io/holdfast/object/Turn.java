@@ -610,6 +610,11 @@ public final class Turn {
     return batch == null ? live.host.clock().nowMs() : batch.beganMs();
   }
 
+  /** See {@link TurnQueue#servedMs}. */
+  long servedMs() {
+    return batch == null ? turns.servedMs() : Math.min(batch.beganMs(), turns.servedMs());
+  }
+
   /** The number of the object's latest fact. */
   long factNumber() {
     return factNumber;

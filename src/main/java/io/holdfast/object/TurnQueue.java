@@ -8,7 +8,9 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.write.LogShare;
 import io.holdfast.model.Call;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.WaitingBytes.Load;
 import io.holdfast.object.batch.JoinCall;
@@ -63,7 +65,8 @@ final class TurnQueue {
   private LogShare share; // null before the first record
   private Clock.Timer logTimer; // of the wait for the log, or of the turn that it has given; null before the first
   private boolean awaitsLog;
-  private boolean isBehindLog; // the queue has not been empty since a wait for the log
+  private boolean isBehindLog; // it has not caught up since a wait for the log
+  private long servedMs = Long.MIN_VALUE; // when the latest queued call that has begun came
   private boolean isFrozen;
   private Predicate<Call> passes; // null unless it is paused
   private Call pending; // a class's Future is awaited: nothing else may run
@@ -117,7 +120,8 @@ final class TurnQueue {
 
   /** Runs the call, or queues it. It is refused if there is no room, or if it would wait for ever. */
   void call(Call call) {
-    if (!isBusy() && passes == null && !mustGiveWay() && !mustAwaitLog()) {
+    if (!isBusy() && passes == null && !mustGiveWay() && !mustAwaitLog(call)) {
+      isBehindLog = false;
       begin();
       runTimed(call);
       drain();
@@ -129,12 +133,12 @@ final class TurnQueue {
     HoldfastException full = lackOfRoom(call, its);
     // A quick object is behind only because it gives way, and must not refuse a burst for that.
     boolean catchesUp = full != null && !turning && !isHeld() && !isPaused() && slice != null && !slice.isSlow()
-        && !mustAwaitLog();
+        && !mustAwaitLog(call);
     if (full != null && !catchesUp) {
       call.fail(refusals.apply(call, full));
       return;
     }
-    QueuedCall queuedCall = new QueuedCall(call, its);
+    QueuedCall queuedCall = new QueuedCall(call, its, live.host.clock().nowMs());
     add(queuedCall);
     if (passes != null) {
       holdOrPass(queuedCall);
@@ -215,8 +219,19 @@ final class TurnQueue {
   }
 
   /** The few calls that pass a pause do not wait, because a hand-over waits for them. */
-  private boolean mustAwaitLog() {
-    return awaitsLog || share != null && !share.mayWrite() && passes == null && !live.hasEnded();
+  private boolean mustAwaitLog(Call next) {
+    return awaitsLog || share != null && !share.mayWrite() && passes == null && !live.hasEnded() && !reads(next);
+  }
+
+  private boolean reads(Call call) {
+    OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
+    OperationModel operation = own != null ? own : ObjectOperations.MODEL.find(call.operation());
+    return operation != null && operation.reads();
+  }
+
+  /** Up to when things may expire. A call that waits for the log may be the one that extends a lease in time. */
+  long servedMs() {
+    return isBehindLog ? servedMs : live.host.clock().nowMs();
   }
 
   private void awaitLog() {
@@ -272,6 +287,7 @@ final class TurnQueue {
       add(turn);
       return;
     }
+    isBehindLog = false;
     turning = true;
     turn.run();
     drain();
@@ -292,7 +308,7 @@ final class TurnQueue {
       if (left-- == 0 && !live.hasEnded() || mustGiveWay()) {
         drainLater();
         break;
-      } else if (queued.peek() instanceof QueuedCall first && !first.hasLeft && mustAwaitLog()) {
+      } else if (queued.peek() instanceof QueuedCall first && !first.hasLeft && mustAwaitLog(first.call)) {
         awaitLog();
         break;
       }
@@ -305,7 +321,7 @@ final class TurnQueue {
     if (queued != null && queued.isEmpty()) {
       queued = null;
       numbered = null;
-      isBehindLog = false;
+      isBehindLog &= isHeld(); // a batch has yet to run
     }
     turning = false;
   }
@@ -429,7 +445,7 @@ final class TurnQueue {
 
   /** Holds all turns back until the disk has answered. Then this call runs again first, or fails with the disk. */
   void repeatAfter(PageFault fault, Call call) {
-    runFirstAfter(fault, new QueuedCall(call, Load.NONE));
+    runFirstAfter(fault, new QueuedCall(call, Load.NONE, servedMs()));
   }
 
   /** Holds all turns back until the disk has answered. Then this one runs first, unless the disk has failed. */
@@ -527,13 +543,14 @@ final class TurnQueue {
   /** A call that waits for its turn. */
   private final class QueuedCall implements Runnable {
     private final Call call;
-    private final long sinceMs = live.host.clock().nowMs();
+    private final long sinceMs;
     private final Load load;
     private boolean hasLeft; // to run, or with a refusal
     private boolean mayPass; // a pause
     private Clock.Timer deadline;
 
-    QueuedCall(Call call, Load load) {
+    QueuedCall(Call call, Load load, long sinceMs) {
+      this.sinceMs = sinceMs;
       this.call = call;
       this.load = load;
       bytes += load.bytes();
@@ -603,6 +620,7 @@ final class TurnQueue {
     public void run() {
       if (takeOut()) {
         sinceMsOfRunning = sinceMs;
+        servedMs = sinceMs;
         runTimed(call);
         sinceMsOfRunning = NOT_QUEUED;
       }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.TestCall;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.format.CommonFact.ExpirySet;
 import io.holdfast.kit.FakeClock;
 import io.holdfast.kit.FakeSessions;
 import io.holdfast.kit.SteppedJournal;
@@ -160,7 +161,54 @@ class LogShareTest {
     keepAll();
     IntStream.range(0, 20).forEach(i -> call(once, "size"));
     floodBesideSmall(3);
+    call(once, "put", "small");
+    assertThat(journal.writers()).last().isEqualTo("once");
+  }
+
+  @Test
+  void aReadDoesNotWaitForTheWritesOfOthers() {
+    ObjectRuntime once = object("once", QueueObject.class);
+    flood(once, 1, LARGE);
+    keepAll();
+    floodBesideSmall(3);
     assertThat(call(once, "size").result()).isEqualTo(Value.of(1));
+    assertThat(call(once, "describe").succeeded()).isTrue();
+  }
+
+  @Test
+  void aLeaseIsJudgedByWhenItsCallCame() {
+    Caller worker = new Caller("s", "h", Call.NOT_REPEATED, 0);
+    List<Value> ids = new ArrayList<>();
+    for (int leaseMs : List.of(500, 1_000, 1_000, 1_000)) {
+      call(large, "put", "job");
+      Future<Value> lent = send(large, new TestCall("large", "lease", worker, Call.NO_DEADLINE, leaseMs));
+      keepAll();
+      ids.add(((DictValue) lent.result()).get("id"));
+    }
+    floodBesideSmall(2);
+    clock.pass(600, this::runTasks); // the timer of the first lease is now ahead of the calls
+    Future<Value> extended = send(large, new TestCall("large", "extend", worker, Call.NO_DEADLINE, ids.get(1), 1_000));
+    Future<Value> done = send(large, new TestCall("large", "acknowledge", worker, Call.NO_DEADLINE, ids.get(2)));
+    clock.pass(600, this::runTasks);
+    Future<Value> late = send(large, new TestCall("large", "acknowledge", worker, Call.NO_DEADLINE, ids.get(3)));
+    keepAll();
+    assertThat(List.of(extended, done)).allMatch(Future::succeeded);
+    assertThat(late.failed()).isTrue();
+    assertThat(call(large, "leased").result()).isEqualTo(Value.of(1));
+    clock.pass(1_001, this::runTasks);
+    assertThat(journal.unkeptBytes()).as("the end of the extended lease").isPositive();
+  }
+
+  @Test
+  void anObjectWhoseCallsWaitIsNotIdle() {
+    large.expireAfter(new ExpirySet(1_000, true));
+    List<Future<Value>> flood = floodBesideSmall(3);
+    clock.pass(1_500, this::runTasks);
+    keepAll();
+    assertThat(flood).allMatch(Future::succeeded);
+    assertThat(large.isClosed()).isFalse();
+    clock.pass(1_001, this::runTasks);
+    assertThat(large.isClosed()).isTrue();
   }
 
   @Test

@@ -96,6 +96,11 @@ public abstract class BuiltInObject<F> extends SharedObject<F> {
     return nowMs();
   }
 
+  /** {@link #servedMs}, for {@link Lifetimes}. */
+  final long overMs() {
+    return servedMs();
+  }
+
   /** {@link #wallMs}, for {@link Lifetimes}. */
   public final long wallClockMs() {
     return wallMs();

@@ -160,7 +160,7 @@ public class Lifetimes<K> extends TimedState {
 
   /** How long it lasts from now; empty if it does not end by itself. */
   public Optional<Long> leftMs(K key) {
-    return Optional.ofNullable(get(key)).map(one -> one.leftMs(nowMs()));
+    return Optional.ofNullable(get(key)).map(one -> Math.max(0, one.leftMs(nowMs())));
   }
 
   /** For an object that was restored and does not serve: at least 1 ms, or 0 if it does not end by itself. */
@@ -177,7 +177,7 @@ public class Lifetimes<K> extends TimedState {
 
   @Override
   protected void endOverdue() {
-    long now = byEnd == null ? 0 : nowMs();
+    long now = byEnd == null || !serving ? 0 : object.overMs();
     while (byEnd != null && !byEnd.isEmpty() && byEnd.first().untilMs <= now) {
       whenOver.accept(byEnd.stream().takeWhile(one -> one.untilMs <= now).map(one -> one.key).toList());
     }
