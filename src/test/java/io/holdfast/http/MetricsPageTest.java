@@ -1,8 +1,10 @@
 package io.holdfast.http;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.kit.LogLines;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -18,7 +20,8 @@ class MetricsPageTest extends HttpHost {
 
   @Override
   HttpOptions options() {
-    return super.options().setNamedObjects(List.of(new NamePattern("shown/*"), new NamePattern("door")));
+    return super.options().setNamedObjects(List.of(new NamePattern("shown/*"), new NamePattern("door"),
+        new NamePattern("note")));
   }
 
   @Test
@@ -72,6 +75,22 @@ class MetricsPageTest extends HttpHost {
             "holdfast_queue_items{object=\"shown/orders\",state=\"dead\"} 0.0")
         .anySatisfy(line -> assertThat(line).startsWith("holdfast_held_seconds{object=\"door\"} "))
         .noneSatisfy(line -> assertThat(line).contains("hidden"));
+  }
+
+  public static class Note {
+    String text = "";
+
+    public void write(String next) {
+      text = next;
+    }
+  }
+
+  @Test
+  void aChosenDurableObjectShowsItsSize() {
+    await(vertx().deployVerticle(SharedVerticle.durable("note", Note.class, Note::new)));
+    program().call("/api/objects/note/write", "[\"four\"]");
+    assertThat(stranger().get("/metrics").body().toString().lines())
+        .contains("holdfast_durable_bytes{object=\"note\"} " + "{'text':'four'}".length() + ".0");
   }
 
   @Test

@@ -166,6 +166,18 @@ class LogShareTest {
   }
 
   @Test
+  void theFirstRecordsOfEverNewObjectsDoNotHoldUpTheLineForEver() {
+    List<Future<Value>> flood = floodBesideSmall(3);
+    for (int i = 0; i < 30; i++) {
+      while (journal.unkeptBytes() < 7 * LARGE) {
+        flood(object("new-" + numbers, QueueObject.class), 1, LARGE);
+      }
+      keepEntry();
+    }
+    assertThat(flood).allMatch(Future::succeeded);
+  }
+
+  @Test
   void aReadDoesNotWaitForTheWritesOfOthers() {
     ObjectRuntime once = object("once", QueueObject.class);
     flood(once, 1, LARGE);

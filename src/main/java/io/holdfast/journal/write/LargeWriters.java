@@ -25,6 +25,8 @@ final class LargeWriters {
   private final BooleanSupplier isStopped;
   private final Set<LogShare> line = new LinkedHashSet<>();
   private long bytes; // in the window, with what is reserved
+  private long stored; // all bytes that have left the window for the disk
+  private long nextTurnAt; // of those; by then all is stored that was in the window at the latest turn
   private long entries;
   private long numbers;
   private long latestSmall; // the number of the object that last wrote within its share
@@ -46,8 +48,13 @@ final class LargeWriters {
     return bytes - writer.reserved <= (isNarrow ? wide / NARROW_PART : wide) || isStopped.getAsBoolean();
   }
 
+  /** First records and those of timers wait in no line, and may keep the window full for ever. */
+  private boolean mayHaveTurn(LogShare writer) {
+    return stored >= nextTurnAt || hasRoomFor(writer);
+  }
+
   synchronized boolean admits(LogShare writer, boolean hasTurn) {
-    return (hasTurn || line.isEmpty()) && hasRoomFor(writer);
+    return writer.reserved > 0 || (hasTurn || line.isEmpty()) && hasRoomFor(writer);
   }
 
   /** @param excess 0 for a record within the share */
@@ -70,6 +77,7 @@ final class LargeWriters {
   void add(LogShare writer) {
     synchronized (this) {
       reserve(writer, 0);
+      nextTurnAt = line.isEmpty() ? stored + bytes : nextTurnAt;
       line.add(writer);
     }
     wakeNext();
@@ -78,11 +86,12 @@ final class LargeWriters {
   /** A writer that finds the room taken keeps its place. */
   synchronized boolean takeTurn(LogShare writer, boolean needsRoom, int expected) {
     writer.isWoken = false;
-    if (needsRoom && !hasRoomFor(writer)) {
+    if (needsRoom && !mayHaveTurn(writer)) {
       return false;
     }
     line.remove(writer);
     reserve(writer, needsRoom ? expected : 0);
+    nextTurnAt = needsRoom ? stored + bytes : nextTurnAt;
     return true;
   }
 
@@ -100,6 +109,7 @@ final class LargeWriters {
     synchronized (this) {
       entries++;
       bytes -= excess;
+      stored += excess;
     }
     wakeNext();
   }
@@ -115,7 +125,7 @@ final class LargeWriters {
     LogShare next;
     synchronized (this) {
       next = line.isEmpty() ? null : line.stream().filter(each -> !each.isWoken).findFirst().orElse(null);
-      if (next == null || !hasRoomFor(next)) {
+      if (next == null || !mayHaveTurn(next)) {
         return;
       }
       next.isWoken = true;

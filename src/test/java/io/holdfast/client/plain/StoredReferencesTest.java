@@ -30,6 +30,7 @@ import java.beans.PropertyChangeSupport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -155,6 +156,7 @@ class StoredReferencesTest {
   private Vertx ofHost;
   @Closing
   private final Vertx vertx = Vertx.vertx();
+  private final AtomicBoolean factoryFails = new AtomicBoolean();
   private boolean hasForm;
   private CuttingProxy network;
   private SharedObjects client;
@@ -177,7 +179,12 @@ class StoredReferencesTest {
   private int startHost() {
     ofHost = Vertx.vertx();
     await(ofHost.deployVerticle(hasForm ? SharedVerticle.durable("shop", FormShop.class, FormShop::new)
-        : SharedVerticle.durable("shop", Shop.class, Shop::new)));
+        : SharedVerticle.durable("shop", Shop.class, () -> {
+          if (factoryFails.getAndSet(false)) {
+            throw new IllegalStateException("not now");
+          }
+          return new Shop();
+        })));
     await(ofHost.deployVerticle(SharedVerticle.durable("ear", Eardrum.class, Eardrum::new)));
     return await(Bridge.start(await(Host.start(ofHost, new HostOptions().setData(data))),
         new BridgeOptions(WithHost.KEY).setAddress("127.0.0.1", 0))).port();
@@ -274,6 +281,19 @@ class StoredReferencesTest {
     assertThat(failureOf(shop.sell("jam"))).isInstanceOf(TooLarge.class);
     assertThat(await(shop.sell("tea"))).isEqualTo(1);
     heard.expect(MISSED, "tea");
+  }
+
+  @Test
+  void listenersContinueWhenTheFactoryFailsAfterARefusedCall() {
+    start(false);
+    await(shop.listen(heard::add));
+    await(shop.sell("tea"));
+    heard.expect("tea");
+    factoryFails.set(true);
+    assertThat(failureOf(shop.spoil())).isInstanceOf(TooLarge.class);
+    heard.expect(MISSED);
+    await(shop.sell("jam"));
+    heard.expect("jam");
   }
 
   @Test
