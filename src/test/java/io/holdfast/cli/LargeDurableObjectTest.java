@@ -2,9 +2,12 @@ package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.failureOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.Host;
@@ -119,6 +122,10 @@ class LargeDurableObjectTest {
         .containsAllEntriesOf(DictValue.of("state_bytes", bytes, "state_limit_bytes", MIB).entries());
     assertThat(meters.get("holdfast.durable.largest.bytes").gauge().value()).isEqualTo(bytes);
     assertThat(findings()).containsExactly(Finding.NEARLY_FULL);
+    int port = await(Bridge.start(host, new BridgeOptions(TestHost.KEY.getBytes(UTF_8)).setAddress("127.0.0.1", 0)))
+        .port();
+    assertThat(CommandRun.run(directory, TestHost.WITH_KEY, "top", "--once", "--at", "127.0.0.1:" + port).text())
+        .contains("NEARLY FULL: archive: Its state has 786,458 bytes", "perKey", "limits.durableBytes");
 
     host.setLimits(limit(2 * MIB));
     assertThat(findings()).isEmpty();

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.StoredRecord;
@@ -15,6 +16,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,6 +147,24 @@ class StateEditsTest {
     }
     try (KeptHost host = withBank(KeptHost.start(data), false)) {
       assertThat(host.call("bank", "totals")).isEqualTo(totals(payments[0] + 1, 100, payments[0] + 1));
+    }
+  }
+
+  @Test
+  void editsContinueAfterARedeploymentAndARefusedCall() throws IOException {
+    try (KeptHost host = KeptHost.start(data)) {
+      Vertx vertx = host.host().vertx();
+      String first = await(vertx.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)));
+      host.call("bank", "open", 0, 100);
+      host.call("bank", "pay", List.of(7), 1);
+      await(vertx.undeploy(first));
+      withBank(host, false).call("bank", "pay", List.of(8), 1);
+      assertThatThrownBy(() -> host.call("bank", "open", 100, 20_000)).hasStackTraceContaining("taken back");
+      host.call("bank", "pay", List.of(9), 1);
+    }
+    assertThat(facts(data)).last().asString().startsWith("[\"state_edited");
+    try (KeptHost host = withBank(KeptHost.start(data), false)) {
+      assertThat(host.call("bank", "totals")).isEqualTo(totals(3, 100, 3));
     }
   }
 
