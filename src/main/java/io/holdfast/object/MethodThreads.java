@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,14 +66,8 @@ public final class MethodThreads {
     }
     MethodRun run = new MethodRun(call, method, host.clock().nowMs());
     Promise<Object> result = Promise.promise();
-    List<MethodRun> leaving = running.values().stream().filter(MethodRun::isLeaving).toList();
     THREADS.execute(() -> {
-      Future<Object> outcome = run.call(() -> {
-        for (MethodRun each : leaving) {
-          each.awaitEnd();
-        }
-        return code.call();
-      });
+      Future<Object> outcome = run.call(code);
       host.resume(() -> {
         run.poll.stop();
         result.handle(outcome);
@@ -87,6 +79,19 @@ public final class MethodThreads {
     }
     watch(run, 0);
     return result.future();
+  }
+
+  /**
+   * An interrupted {@code take} that has not woken up yet would still get the item of the next {@code put}, wherever
+   * that runs. Returns what the next call has to wait for, or null.
+   */
+  public Future<?> leavingCalls() {
+    List<Promise<Void>> leaving = running.values().stream().filter(MethodRun::isLeaving).map(run -> run.ended).toList();
+    if (leaving.isEmpty()) {
+      return null;
+    }
+    Clock.Timer late = host.clock().after(INTERRUPT_MS, () -> leaving.forEach(Promise::tryComplete));
+    return Future.join(leaving.stream().map(Promise::future).toList()).andThen(over -> host.run(late::stop));
   }
 
   private void watch(MethodRun run, int polls) {
@@ -157,7 +162,7 @@ public final class MethodThreads {
     private final Call call;
     private final PlainMethod method;
     private final long beganMs;
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Promise<Void> ended = Promise.promise(); // also if it ignores its interrupt
     private boolean hasTurn = true;
     private Clock.Timer poll;
     // guarded by this, so that no interrupt reaches the thread's next call
@@ -186,7 +191,7 @@ public final class MethodThreads {
         return Future.failedFuture(e);
       } finally {
         runsOn(null);
-        ended.countDown();
+        ended.tryComplete();
       }
     }
 
@@ -195,13 +200,7 @@ public final class MethodThreads {
     }
 
     synchronized boolean isLeaving() {
-      return isGivenUp && hasWaited;
-    }
-
-    /** An interrupted {@code take} that has not woken up yet would still get the item of the next {@code put}. */
-    void awaitEnd() throws InterruptedException {
-      ended.await(INTERRUPT_MS, TimeUnit.MILLISECONDS);
-      ended.countDown();
+      return isGivenUp && hasWaited && !ended.future().isComplete();
     }
 
     private synchronized void runsOn(Thread own) {

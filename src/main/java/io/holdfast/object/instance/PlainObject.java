@@ -396,7 +396,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected void prepare(Call call) {
-    Future<?> ready = references == null ? null : references.prepare(call);
+    Future<?> ready = threads == null ? null : threads.leavingCalls();
+    ready = ready != null || references == null ? ready : references.prepare(call);
     if (ready != null) {
       throw holdUntil(ready);
     }

@@ -146,6 +146,30 @@ class WaitingMethodsTest extends WithHost {
     assertNextItemArrives(name);
   }
 
+  /** As on a busy machine, its thread needs a moment to act on an interrupt. Its put runs on the event loop. */
+  public static class DrowsyInbox extends MonitorInbox {
+    @Override
+    public synchronized String take() throws InterruptedException {
+      try {
+        return super.take();
+      } catch (InterruptedException e) {
+        wait(20);
+        Thread.currentThread().interrupt();
+        return super.take();
+      }
+    }
+  }
+
+  @Test
+  void aTakeThatIsSlowToLeaveGetsNoItem() {
+    String name = share(new DrowsyInbox());
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> await(objects.call(name, "take", Arguments.none(), Duration.ofMillis(50))))
+          .hasMessageContaining("deadline");
+      assertNextItemArrives(name);
+    }
+  }
+
   interface Takes {
     Future<Object> take();
 
