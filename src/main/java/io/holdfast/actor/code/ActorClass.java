@@ -9,6 +9,7 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,11 @@ public interface ActorClass {
   /** Describes its states for searches and edits. Then {@link ActorCode#convert} refuses one that does not fit. */
   default Optional<ClassSchema> stateSchema() {
     return schema();
+  }
+
+  /** The document with the parameters of its methods, if it has no {@link #schema}. The cluster does not store it. */
+  default Optional<Value> methodSchema() {
+    return Optional.empty();
   }
 
   /** For the values that this JVM reads for it. Workers decide for themselves. */

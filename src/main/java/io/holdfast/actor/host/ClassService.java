@@ -1,6 +1,7 @@
 package io.holdfast.actor.host;
 
 import io.holdfast.access.Permission;
+import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -32,7 +33,9 @@ public record ClassService(HostedActors actors) {
     if (!StateService.mayWatchSome(asked, type)) {
       asked.require(Right.HOST_READS, "actor_schemas", null);
     }
-    return actors.schemas.of(type);
+    Optional<Value> methods = Optional.ofNullable(actors.classes().find(type)).flatMap(ActorClass::methodSchema);
+    return actors.schemas.of(type).map(known -> new ActorSchemas(known.running(),
+        Stream.concat(known.remembered().stream(), methods.stream()).toList(), known.storedVersion()));
   }
 
   @Needs(Right.OWN_CHECK)

@@ -62,6 +62,7 @@ public final class PerKeyClass implements ActorClass {
   private final ActorRules rules;
   private final ClassRevision revision;
   private final ClassSchema stateSchema;
+  private final Value methodSchema; // null if its parameters cannot be described
   private final Warnings warnings = new Warnings();
   private final Map<Loop, StateLayouts> layouts = new ConcurrentHashMap<>();
   private final AtomicInteger watched = new AtomicInteger();
@@ -83,6 +84,16 @@ public final class PerKeyClass implements ActorClass {
     ClassRevision ofForm = recipe.declaredForm().map(StateModel::revision).orElse(ClassRevision.NONE);
     revision = new ClassRevision(ofForm.version() + 1, ofForm.components());
     stateSchema = describeStates();
+    methodSchema = describeMethods();
+  }
+
+  private Value describeMethods() {
+    try {
+      Value document = new CallSchemas().ofPlainMethods(deployment.model());
+      return ClassSchema.isTooLarge(document) ? null : ClassSchema.parse(document).toValue();
+    } catch (RuntimeException | LinkageError hasNoSchema) {
+      return null; // it only helps to read what people type
+    }
   }
 
   /** It is strict, so that a search is refused where it would have to guess. */
@@ -119,6 +130,11 @@ public final class PerKeyClass implements ActorClass {
   @Override
   public Optional<ClassSchema> stateSchema() {
     return Optional.of(stateSchema);
+  }
+
+  @Override
+  public Optional<Value> methodSchema() {
+    return Optional.ofNullable(methodSchema);
   }
 
   @Override

@@ -29,7 +29,7 @@ final class DeclaredTypes {
         TIMEOUT).map(answer -> JavaValues.toJava(answer, ActorSchemas.class))
         .map(all -> Stream.concat(all.remembered().stream(), all.running().stream()).map(ClassSchema::parse)
             .filter(each -> version == 0 || each.version() == version).reduce((earlier, later) -> later)
-            .filter(latest -> !latest.isOfFields()).orElse(null))
+            .filter(latest -> !latest.isOfFields() || !latest.operations().isEmpty()).orElse(null))
         .otherwiseEmpty();
   }
 }

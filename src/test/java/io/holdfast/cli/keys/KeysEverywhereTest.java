@@ -276,6 +276,13 @@ class KeysEverywhereTest {
   // ---------------------------------------------------------------- operators
 
   @Test
+  void theCommandLineReadsArgumentsAsTheirParametersAreDeclared() {
+    host.out("call account/typed open 8001 1234567890123456.70 2026-05-05T10:00Z gold_plus");
+    assertThat(host.out("call account/typed credit_line").toString()).contains("1234567890123456.70");
+    host.out("call account/typed drop");
+  }
+
+  @Test
   void anEditIsReadAsTheFieldIsDeclaredAndNeverMissesSilently() {
     open("account/edited", "1", "1", OPENED, Level.BASIC);
     try (CommandRun following = host.start("state account/edited --follow --limit 2")) {

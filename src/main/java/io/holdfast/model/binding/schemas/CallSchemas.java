@@ -48,6 +48,14 @@ public final class CallSchemas extends JavaSchemas {
     return document(DictValue.of("state", describe(TYPES.constructType(state))));
   }
 
+  /** Describes the parameters of a plain class's methods, unless they are overloaded. It declares no state. */
+  public Value ofPlainMethods(TypeModel type) {
+    Map<Value, Value> all = new LinkedHashMap<>();
+    type.operations().stream().filter(each -> each.plain() != null && !each.plain().takesReferences()).forEach(each ->
+        all.put(Value.of(each.name()), DictValue.of("parameters", parameters(each), "result", DictValue.of())));
+    return document(with(ClassSchema.OF_FIELDS.toValue(), "operations", new DictValue(all)));
+  }
+
   public ClassSchema ofTasks(TypeModel type) {
     return ClassSchema.parse(document(DictValue.of("tasks", calls(type))));
   }
