@@ -1,7 +1,9 @@
 package io.holdfast.model;
 
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.model.binding.RecordForm;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -22,11 +24,20 @@ final class ReleasedBuild extends URLClassLoader {
     return new ReleasedBuild(Path.of("src/test/released", commit, "host.jar").toUri().toURL(), program);
   }
 
-  /** Another copy of the present build, which has read this setting. */
-  static synchronized ReleasedBuild present(String valueForms, Path program) throws Exception {
+  /**
+   * Another copy of the present build, which has read this setting. It writes the log protocol of the given release, as
+   * it would in a cluster with a voter of that release.
+   */
+  static synchronized ReleasedBuild present(String valueForms, String besideCommit, Path program) throws Exception {
     RecordForm.configured(); // so that the build under test has read its own
     ReleasedBuild build = new ReleasedBuild(RecordForm.class.getProtectionDomain().getCodeSource().getLocation(),
         program);
+    String protocol = Protocol.class.getName();
+    try (ReleasedBuild release = of(besideCommit, program);
+        InputStream code = release.findResource(protocol.replace('.', '/') + ".class").openStream()) {
+      byte[] bytes = code.readAllBytes();
+      build.defineClass(protocol, bytes, 0, bytes.length);
+    }
     System.setProperty(SETTING, valueForms);
     try {
       Class.forName(RecordForm.class.getName(), true, build);

@@ -87,7 +87,7 @@ class ReleasedConversionsTest {
 
   private Observed present(String setting) throws Exception {
     return observed.containsKey(setting) ? observed.get(setting)
-        : start(setting, ReleasedBuild.present(setting, classes));
+        : start(setting, ReleasedBuild.present(setting, OF_0_7, classes));
   }
 
   private Observed start(String key, ReleasedBuild build) throws Exception {
