@@ -337,9 +337,14 @@ class HostedObjectsTest extends HostPerTest {
     assertThat(failureOf(objects.call("bob", "raise_salary", Arguments.none(), Duration.ofMillis(50))))
         .isInstanceOf(Timeout.class);
     assertThat(worker.isIdle()).isTrue();
-    Future<Value> taken = objects.call("bob", "raise_salary", Arguments.none(), Duration.ofMillis(300));
+    Future<?> taking = worker.beginToTake();
+    Throwable ofTaken;
+    do { // on a busy machine, this deadline can also pass before the call reaches the worker
+      ofTaken = failureOf(objects.call("bob", "raise_salary", Arguments.none(), Duration.ofMillis(300)));
+    } while (ofTaken instanceof Timeout && !taking.isComplete());
+    assertThat(ofTaken).isInstanceOf(Unknown.class);
+    await(taking);
     CallMethod<Object> call = worker.takeCall();
-    assertThat(failureOf(taken)).isInstanceOf(Unknown.class);
     assertThat(worker.next()).isEqualTo(new CancelTask<>(call.id()));
   }
 

@@ -12,6 +12,7 @@ import io.holdfast.types.pool.TaskError;
 import io.holdfast.types.pool.WorkerTask;
 import io.holdfast.types.pool.WorkerTask.CallMethod;
 import io.holdfast.types.pool.WorkerTask.MakeObject;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -48,9 +49,14 @@ public final class TestWorker {
   /** The next that there is for it. */
   WorkerTask<Object> next() throws Exception {
     if (taken.isEmpty()) {
-      taken.addAll(await(pool.take(id, List.of(), 1, Wait.forever(), "")));
+      await(beginToTake());
     }
     return taken.remove();
+  }
+
+  /** Completes when {@link #next} has something. */
+  Future<?> beginToTake() {
+    return pool.take(id, List.of(), 1, Wait.forever(), "").map(taken::addAll);
   }
 
   /** Whether there is nothing for it now. */
