@@ -121,6 +121,21 @@ class DurableObjectTest {
     assertThat(call("raise", 10)).isEqualTo(Value.of(1021));
   }
 
+  /** A second attempt could meet the object while the first one drops it, and take its end for a success. */
+  @Test
+  void aRecipeThatCameBeforeItsHostIsConfirmedByItsFirstAttempt() {
+    AtomicInteger attempts = new AtomicInteger();
+    deploy(SharedVerticle.durable("bob", Employee.class, () -> {
+      if (attempts.getAndIncrement() == 0) {
+        throw new IllegalStateException("no database");
+      }
+      return new Employee();
+    }));
+    restart();
+    until("a later attempt succeeds", () -> await(objects.call("bob", "calls").otherwiseEmpty()) != null);
+    assertThat(failureOf(RecipeDeployment.confirm(vertx))).hasMessageContaining("no database");
+  }
+
   @Test
   void undeployingKeepsTheDataAndDropRemovesIt() {
     restart();

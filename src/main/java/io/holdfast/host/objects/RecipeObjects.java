@@ -91,8 +91,8 @@ public final class RecipeObjects implements Recipes.Runner {
    */
   public Future<Void> open() {
     isOpen = true;
-    recipes.all().forEach(early -> deployed(early).onFailure(refused ->
-        log.warn("'{}' cannot run here: {}", early.recipe.name(), refused.getMessage())));
+    recipes.all().forEach(early -> early.triedLate(deployed(early).onFailure(refused ->
+        log.warn("'{}' cannot run here: {}", early.recipe.name(), refused.getMessage()))));
     return recipes.all().isEmpty() ? Future.succeededFuture() : directory.announceOffers();
   }
 

@@ -38,6 +38,7 @@ public final class Recipes {
     /** Completes when its latest instance is closed. */
     volatile Future<?> closed = Future.succeededFuture();
     private volatile FailedAttempt failure;
+    private volatile Future<Void> lateOutcome = Future.succeededFuture();
 
     public Deployed(Recipe recipe, CallRules rules, ObjectType type, ContextInternal context) {
       this.recipe = recipe;
@@ -45,6 +46,11 @@ public final class Recipes {
       this.type = type;
       this.context = context;
       notes = new ClassNotes(recipe.name());
+    }
+
+    /** It was deployed before its host, which now tries to run it. */
+    public void triedLate(Future<Void> outcome) {
+      lateOutcome = outcome;
     }
 
     /** Null unless the latest attempt to make an instance has failed. */
@@ -148,7 +154,7 @@ public final class Recipes {
 
   /** The outcome that their deployments would have had if the host had been there first. */
   public Future<Void> confirm() {
-    return Future.all(all().stream().map(runner()::deployed).toList()).mapEmpty();
+    return Future.all(all().stream().map(each -> each.lateOutcome).toList()).mapEmpty();
   }
 
   /** As in {@link Recipe#withBeans}, for the recipes that are deployed from now on. It is told which are perKey. */
