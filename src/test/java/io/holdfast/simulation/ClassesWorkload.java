@@ -118,7 +118,7 @@ final class ClassesWorkload extends Workload {
   void start() {
     promises.watch(this::committed);
     // A pause can use up the time for which calls wait for a class (docs/durable-objects.md).
-    scene.refusals.add(call -> scene.hasHadSilentHost && call.error().getMessage().contains("cannot be used now"));
+    scene.refusals.add(call -> scene.hasHadSilentHost() && call.error().getMessage().contains("cannot be used now"));
     scene.refusals.add(call -> call.operation().equals("send") && call.error().getMessage().contains("may have run"));
     cluster.onStart = host -> host.ready().onSuccess(ready -> deployLate(host));
     cluster.hosts().forEach(this::deployLate);

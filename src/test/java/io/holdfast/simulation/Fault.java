@@ -22,7 +22,9 @@ enum Fault {
     Wire wire = world.random.nextBoolean() ? Wire.HOLDS : Wire.DROPS;
     IntStream others = IntStream.range(0, SimulatedCluster.MACHINES).filter(other -> other != victim.machine);
     world.note("FAULT " + this + " of " + victim + "; a wire " + wire);
-    scene.hasHadSilentHost |= SILENCING.contains(this);
+    if (SILENCING.contains(this)) {
+      scene.silentUntilMs = Long.MAX_VALUE;
+    }
     switch (this) {
       case KILL -> scene.kill(victim);
       case KILL_ALL -> cluster.hosts().forEach(scene::kill);

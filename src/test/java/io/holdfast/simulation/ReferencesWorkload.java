@@ -97,7 +97,7 @@ final class ReferencesWorkload extends Workload {
   void start() {
     promises.watch(this::committed);
     // A pause can use up the wait for a class, and a singleton never runs a call again (docs/durable-objects.md).
-    scene.refusals.add(call -> scene.hasHadSilentHost && call.error().getMessage().contains("cannot be used now"));
+    scene.refusals.add(call -> scene.hasHadSilentHost() && call.error().getMessage().contains("cannot be used now"));
     scene.refusals.add(call -> Set.of("open", "forward").contains(call.operation()) && call.error() instanceof Unknown);
     // Clients repeat a poll (docs/bridge-protocol.md).
     scene.refusals.add(call -> call.operation().equals(ReferenceNames.EVENTS));

@@ -34,8 +34,8 @@ final class Scene {
   boolean isResting;
   /** The cluster has recovered from all faults, so no call may fail because of them. */
   boolean hasRecovered;
-  /** A host that runs has been cut off or paused at some time. */
-  boolean hasHadSilentHost;
+  /** Until when a host that runs was last cut off or paused; the greatest value while that lasts. */
+  long silentUntilMs = Long.MIN_VALUE;
   /** The customer at which the step that begins now should aim; null for any. */
   String target;
   private final List<Promise<String>> ambushes = new ArrayList<>();
@@ -129,9 +129,14 @@ final class Scene {
     clients.stream().filter(client -> client.host() == host).forEach(SimulatedClient::connectAnywhere);
   }
 
+  boolean hasHadSilentHost() {
+    return silentUntilMs != Long.MIN_VALUE;
+  }
+
   /** Ends all faults. */
   void heal() {
     world.note("HEALED");
+    silentUntilMs = Math.min(silentUntilMs, world.nowMs());
     cluster.network.heal();
     cluster.hosts().forEach(host -> host.pause(false));
     world.until("the hosts that stop have ended", HEALING_MS, () -> stopping.stream().allMatch(SimulatedHost::isDead));

@@ -22,12 +22,18 @@ import java.util.stream.Stream;
  * search in a version compares and gives the amounts of that version.
  */
 final class SearchesWorkload extends Workload {
+  /** It never changes, so a reader is nearly always waiting for it when a fault strikes. */
+  private static final String IDLE = "customer/idle";
+  private static final int IDLE_WAIT_MS = 2_000;
+
   private final Goal busy = new Goal("a search finds a customer that changes meanwhile");
   private final Goal quiet = new Goal("a search finds a customer that does not change");
   private final Goal converted = new Goal("a search finds a customer that another version has stored");
   private final Goal followed = new Goal("a reader waits for the next state");
   private final Goal paged = new Goal("entries are read in several pages");
   private final Map<String, Map<Integer, Long>> numbers = new HashMap<>(); // by customer, and by the index of its book
+  private SimulatedClient reader;
+  private Future<?> idleWait = Future.succeededFuture();
 
   SearchesWorkload(Scene scene) {
     super(scene);
@@ -36,6 +42,10 @@ final class SearchesWorkload extends Workload {
   @Override
   Future<?> step(SimulatedClient client, String id) {
     Book book = books.of(anyCustomer());
+    if (idleWait.isComplete()) {
+      idleWait = scene.expect("the wait for " + IDLE, reader.command(StoredState.class, "actor_state", IDLE)
+          .compose(read -> reader.command(StoredState.class, "actor_state", IDLE, read.number(), IDLE_WAIT_MS)));
+    }
     return switch (world.random.nextInt(6)) {
       case 0 -> search(client, 0, 0);
       case 1 -> search(client, book.index() % 3, book.exists() ? book.state().euros() : 1);
@@ -48,6 +58,7 @@ final class SearchesWorkload extends Workload {
   @Override
   void start() {
     scene.refusals.add(call -> lacksCode(call.error()));
+    reader = scene.client("idle reader", SimulatedClient.WITHOUT_SESSION, cluster.anyReadyHost());
   }
 
   /** Without a version, which is 0, it asks for nothing that has a unit. */

@@ -24,6 +24,8 @@ import java.util.function.Supplier;
 final class VersionsWorkload extends Workload {
   private static final String TYPE = "customer";
   private static final int RETRY_MS = 100;
+  /** After a silence, hosts may need so long to find each other again. */
+  private static final int RECONNECT_MS = 2_000;
 
   private final Goal upgraded = new Goal("an operation upgrades a state");
   private final Goal forwards = new Goal("a migration upgrades a customer");
@@ -33,6 +35,7 @@ final class VersionsWorkload extends Workload {
   private Future<?> plan;
   private long migratedTo; // 0 while values may have either version
   private long deployed;
+  private long askedMs; // when the operator last asked to begin a migration
   private boolean isDowngrading; // as the log says
   private List<SimulatedHost> downgraders = List.of(); // the hosts that ran when the rollback began
 
@@ -120,6 +123,7 @@ final class VersionsWorkload extends Workload {
   }
 
   private Future<Long> begin(long version) {
+    askedMs = world.nowMs();
     List<SimulatedHost> ready = cluster.hosts().stream().filter(host -> host.ready().succeeded()).toList();
     return operator.command(Long.class, "begin_migration", TYPE, version).onSuccess(begun -> downgraders = ready);
   }
@@ -149,7 +153,8 @@ final class VersionsWorkload extends Workload {
     if (record instanceof TypeSchemas type && type.name().equals(TYPE) && isDowngrading != type.storedVersion() > 0) {
       isDowngrading = !isDowngrading;
       world.note("the log says that the rollback " + (isDowngrading ? "begins" : "ends"));
-      world.require(isDowngrading || scene.hasHadSilentHost || downgraders.stream().allMatch(scene::isGone),
+      boolean metSilence = scene.silentUntilMs > askedMs - RECONNECT_MS;
+      world.require(isDowngrading || metSilence || downgraders.stream().allMatch(scene::isGone),
           () -> "the rollback has ended, though one of " + downgraders + " runs");
       world.require(isDowngrading || deployed == 1, () -> "the rollback has ended without other code");
       downgraders = List.of();
