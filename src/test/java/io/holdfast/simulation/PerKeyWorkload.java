@@ -112,6 +112,8 @@ final class PerKeyWorkload extends Workload {
     promises.watch(this::committed);
     cluster.onStart = cluster.onStart.andThen(this::deploy);
     cluster.hosts().forEach(this::deploy);
+    world.until("each host has the class", Scene.HEALING_MS,
+        () -> cluster.hosts().stream().allMatch(host -> ActorClasses.of(host.vertx).find(TYPE) != null));
   }
 
   private void deploy(SimulatedHost at) {
