@@ -10,9 +10,11 @@ import io.holdfast.access.UserKey;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.actor.Actors;
+import io.holdfast.cli.LargeDurableObjectTest.Archive;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.http.Program;
@@ -188,6 +190,22 @@ class DashboardObjectsTest {
       browser.await(".contents", "total");
       browser.await(".panel", "durability");
       assertThat(browser.texts(".calling select option")).contains("is_empty").doesNotContain("add", "get_all");
+    }
+  }
+
+  @ReleaseTest
+  @Test
+  void aDurableObjectShowsItsSizeAndIsNamedWhenNearlyFull(@TempDir Path profile) {
+    Browser.assumeInstalled();
+    await(vertx.deployVerticle(SharedVerticle.durable("archive", Archive.class, Archive::new)));
+    await(await(SharedObjects.connect(vertx)).call("archive", "add", 900_000));
+    try (Browser browser = Browser.start(profile)) {
+      signIn(browser, "", KEY);
+      browser.await("main", "nearly full");
+      browser.await("main", "perKey");
+      browser.open(address() + "#object/archive");
+      browser.await(".contents", "pages");
+      assertThat(browser.await(".panel", "state bytes")).contains("900023", "1048576");
     }
   }
 
