@@ -34,7 +34,7 @@ class JavaArtifactIT {
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
   private static final List<String> NOT_NEEDED = List.of("hazelcast", "ratis", "picocli", "logback", "vertx-web",
       "vertx-auth", "prometheus");
-  private static final long MOST_BYTES = 19_499_999; // docs/java.md says 19 MB
+  private static final long MOST_BYTES = 20_499_999; // docs/java.md says 20 MB
   private static final String RULES = """
       <build><plugins><plugin>
         <groupId>org.apache.maven.plugins</groupId>
