@@ -121,19 +121,23 @@ class DurableObjectTest {
     assertThat(call("raise", 10)).isEqualTo(Value.of(1021));
   }
 
-  /** A second attempt could meet the object while the first one drops it, and take its end for a success. */
+  /** Spring may start the host before a connection that the factory needs. */
   @Test
-  void aRecipeThatCameBeforeItsHostIsConfirmedByItsFirstAttempt() {
-    AtomicInteger attempts = new AtomicInteger();
+  void aRecipeThatCameBeforeItsHostIsConfirmedOnlyWhenItsFactoryWorks() {
+    AtomicInteger connections = new AtomicInteger();
     deploy(SharedVerticle.durable("bob", Employee.class, () -> {
-      if (attempts.getAndIncrement() == 0) {
+      if (connections.get() == 0) {
         throw new IllegalStateException("no database");
       }
       return new Employee();
     }));
     restart();
+    for (int i = 0; i < 200; i++) { // some meet the object while the attempt before drops it
+      assertThat(failureOf(RecipeDeployment.confirm(vertx))).hasMessageContaining("no database");
+    }
+    connections.incrementAndGet();
     until("a later attempt succeeds", () -> await(objects.call("bob", "calls").otherwiseEmpty()) != null);
-    assertThat(failureOf(RecipeDeployment.confirm(vertx))).hasMessageContaining("no database");
+    await(RecipeDeployment.confirm(vertx));
   }
 
   @Test

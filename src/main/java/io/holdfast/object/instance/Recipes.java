@@ -154,7 +154,15 @@ public final class Recipes {
 
   /** The outcome that their deployments would have had if the host had been there first. */
   public Future<Void> confirm() {
-    return Future.all(all().stream().map(each -> each.lateOutcome).toList()).mapEmpty();
+    return Future.all(all().stream().map(each -> each.lateOutcome.recover(why -> tryAgain(each, why))).toList())
+        .mapEmpty();
+  }
+
+  /** The host may have started before something that the factory needs. */
+  private Future<Void> tryAgain(Deployed each, Throwable first) {
+    // An attempt also succeeds if it meets the object while the one before drops it.
+    return runner().deployed(each).compose(over -> each.failure == null
+        || runner().isOfferedElsewhere(each.recipe.name()) ? Future.succeededFuture() : Future.failedFuture(first));
   }
 
   /** As in {@link Recipe#withBeans}, for the recipes that are deployed from now on. It is told which are perKey. */
