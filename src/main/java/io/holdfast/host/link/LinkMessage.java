@@ -17,11 +17,13 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.wire.BadLength;
+import io.holdfast.wire.BodyScanner;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameDecoder;
 import io.holdfast.wire.FrameJson;
 import io.holdfast.wire.FrameOutput;
 import io.holdfast.wire.Json;
+import io.holdfast.wire.JsonScanner;
 import io.holdfast.wire.WireError;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -72,6 +74,7 @@ final class LinkMessage {
   // The parts of the two usual frames, and room for most of them.
   private static final byte[] CALL_ID = Json.ascii("{\"type\":\"" + CALL + "\",\"id\":");
   private static final byte[] RESULT_ID = Json.ascii("{\"type\":\"" + RESULT + "\",\"id\":");
+  private static final byte[] CONFIRMS = Json.ascii(",\"confirms\":true");
   private static final byte[] OBJECT_FIELD = Json.ascii(",\"object\":");
   private static final byte[] SESSION_FIELD = Json.ascii(",\"session\":");
   private static final byte[] CALL_FIELD = Json.ascii(",\"call\":");
@@ -167,7 +170,7 @@ final class LinkMessage {
   }
 
   private static FrameOutput confirms(FrameOutput out, boolean isSo) {
-    return isSo ? field(out, "confirms").value(Value.of(true)) : out;
+    return isSo ? out.raw(CONFIRMS) : out;
   }
 
   /** Throws as {@link #call}. */
@@ -221,7 +224,9 @@ final class LinkMessage {
 
   private void read(byte[] bytes, int offset, int length, long nowMs) {
     try {
-      FrameJson.read(bytes, offset, length, this::read);
+      if (!scan(new JsonScanner(bytes, offset, length))) {
+        FrameJson.read(bytes, offset, length, this::read);
+      }
       if (type.equals(CALL)) {
         fields.arguments = ordered(fields.arguments);
         call = fields.call(object, nowMs);
@@ -234,6 +239,40 @@ final class LinkMessage {
       failure = new BadArguments("the message cannot be read: " + e.getMessage());
       type = type.equals(CALL) ? CALL : MALFORMED; // a call can be answered
     }
+  }
+
+  /** Reads the two usual frames as they are written here. Leaves this message as it is if the frame is another. */
+  private boolean scan(JsonScanner in) {
+    boolean isCall = in.skip(CALL_ID);
+    long number = isCall || in.skip(RESULT_ID) ? in.number() : JsonScanner.NONE;
+    boolean toConfirm = in.skip(CONFIRMS);
+    if (number == JsonScanner.NONE || !(isCall ? scanCall(in) : scanResult(in))) {
+      return false;
+    }
+    type = isCall ? CALL : RESULT;
+    id = number;
+    confirms = toConfirm;
+    return true;
+  }
+
+  private boolean scanCall(JsonScanner in) {
+    String name = in.skip(OBJECT_FIELD) ? in.text() : null;
+    boolean hasSession = in.skip(SESSION_FIELD);
+    fields.session = hasSession ? in.text() : null;
+    BodyScanner body = new BodyScanner(in, fields);
+    if (name == null || hasSession && fields.session == null || !in.skip(CALL_FIELD) || !body.read()
+        || body.textArguments() != null || !in.endsFrame()) {
+      fields.clear();
+      return false;
+    }
+    object = name;
+    return true;
+  }
+
+  private boolean scanResult(JsonScanner in) {
+    Value plain = in.skip(RESULT_FIELD) ? in.value() : null;
+    result = plain != null && in.endsFrame() ? plain : null;
+    return result != null;
   }
 
   private void read(JsonParser in) throws IOException {
