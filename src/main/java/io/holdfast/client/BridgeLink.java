@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.holdfast.client.bridge.BridgeDialer;
 import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.SocketLoan;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException;
@@ -21,6 +22,8 @@ import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
 import io.holdfast.wire.FrameJson;
 import io.holdfast.wire.FrameOutput;
+import io.holdfast.wire.Json;
+import io.holdfast.wire.JsonScanner;
 import io.holdfast.wire.OlderHost;
 import io.holdfast.wire.WireError;
 import io.vertx.core.Future;
@@ -29,7 +32,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
+import java.nio.channels.WritableByteChannel;
 import java.util.Optional;
 
 /**
@@ -44,9 +49,13 @@ final class BridgeLink implements FrameDecoder.Sink {
   private static final long PROVE = 2;
   /** Answers of calls have numbers from here. */
   static final long FIRST_CALL = 3;
+  private static final byte[] MESSAGE_TO = Json.ascii("{\"type\":\"message\",\"address\":");
+  private static final byte[] WITH_RESULT = Json.ascii(",\"headers\":{},\"body\":{\"result\":");
+  private static final byte[] RESULT_END = Json.ascii("},\"send\":true");
 
   private final ContextInternal context;
   private final NetSocket socket;
+  private final WritableByteChannel lendable; // null if this socket cannot be lent
   private final BridgeAddress address;
   private final BridgePath path;
   private final byte[] nonce = CallFrames.nonce();
@@ -58,6 +67,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private String server = ""; // what the host calls itself
   private Welcome welcome; // null until the handshake is over
   private long provedMs;
+  private SocketLoan loan; // null unless another thread may be writing
   private boolean flushWaits;
   private boolean closed;
   private boolean heard;
@@ -75,6 +85,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       Optional<Welcome> before) {
     this.context = context;
     this.socket = socket;
+    lendable = SocketLoan.channelOf(socket);
     this.address = address;
     this.path = path;
     this.before = before;
@@ -134,6 +145,9 @@ final class BridgeLink implements FrameDecoder.Sink {
     if (closed) {
       return true;
     }
+    if (welcome != null && scanResult(new JsonScanner(bytes, offset, length))) {
+      return true;
+    }
     to = null;
     try {
       FrameJson.read(bytes, offset, length, this::readTokens);
@@ -148,6 +162,17 @@ final class BridgeLink implements FrameDecoder.Sink {
       }
     }
     return true;
+  }
+
+  /** Takes the usual answer, as hosts write it. Returns false for any other frame. */
+  private boolean scanResult(JsonScanner in) {
+    long number = in.skip(MESSAGE_TO) ? number(in.text()) : -1;
+    Value plain = number >= FIRST_CALL && in.skip(WITH_RESULT) ? in.value() : null;
+    boolean isUsual = plain != null && in.skip(RESULT_END) && in.endsFrame();
+    if (isUsual) {
+      path.answered(number, plain, null, false);
+    }
+    return isUsual;
   }
 
   private void readTokens(JsonParser in) throws IOException {
@@ -281,6 +306,7 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   /** Where frames are written to. They are sent at the end of this turn of the event loop. */
   FrameOutput out() {
+    path.calls.endLoan();
     if (!flushWaits) {
       flushWaits = true;
       context.nettyEventLoop().execute(this::flush);
@@ -300,8 +326,17 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   private void flush() {
     flushWaits = false;
-    if (out.size() > 0 && !closed) {
-      Buffer bytes = out.take();
+    if (loan != null && !takeBack()) {
+      return;
+    }
+    if (out.size() > 0) {
+      write(out.take());
+    }
+    path.receipts.sent();
+  }
+
+  private void write(Buffer bytes) {
+    if (!closed) {
       int size = bytes.length();
       unsentBytes += size;
       socket.write(bytes).onComplete(done -> {
@@ -309,7 +344,39 @@ final class BridgeLink implements FrameDecoder.Sink {
         path.calls.places.sendWaiting();
       });
     }
-    path.receipts.sent();
+  }
+
+  /** Null unless all that was written so far has left. End the loan before this one first. */
+  SocketLoan lend(long number) {
+    if (lendable == null || closed || flushWaits || unsentBytes() > 0 || loan != null && !loan.isDone()) {
+      return null;
+    }
+    forgetLoan();
+    loan = new SocketLoan(lendable, out.limit(), welcome, number, () -> context.nettyEventLoop().execute(this::flush));
+    return loan;
+  }
+
+  /** Returns false while the caller still writes. It has {@link #flush} called again afterwards. */
+  private boolean takeBack() {
+    path.calls.endLoan();
+    SocketLoan ended = loan;
+    if (!ended.isDone() && ended.awaitCaller()) {
+      return false;
+    }
+    forgetLoan();
+    if (!ended.isDone() && ended.rest() == null) {
+      cut(said);
+    } else if (!ended.isDone()) {
+      write(ended.rest());
+    }
+    return true;
+  }
+
+  private void forgetLoan() {
+    if (loan != null) {
+      ((ConnectionBase) socket).reportBytesWritten(loan.written()); // for the metrics of Vert.x
+      loan = null;
+    }
   }
 
   // ---------------------------------------------------------------- the end

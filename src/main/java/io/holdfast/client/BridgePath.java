@@ -311,6 +311,7 @@ public final class BridgePath implements CallPath {
       context.nettyEventLoop().execute(() -> received(callId, give));
       return;
     }
+    calls.endLoan(); // first: the answer to a call that was written earlier must not prove this receipt
     receipts.add(callId, nowMs(), give);
     if (link == null) {
       receipts.sent();
@@ -502,6 +503,7 @@ public final class BridgePath implements CallPath {
     if (closed) {
       return Future.succeededFuture();
     }
+    calls.leaving();
     Promise<Void> done = Promise.promise();
     context.runOnContext(start -> close(done));
     return done.future();

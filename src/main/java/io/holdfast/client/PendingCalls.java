@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.SocketLoan;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.CallLanes;
 import io.holdfast.client.call.ClientCall;
@@ -34,7 +35,8 @@ import java.util.function.Predicate;
  *
  * <p>A call that ends here fails with {@code Unknown} if it was ever sent. Any other error says that it did not run.
  *
- * <p>Any thread may {@link #add} a call. All else happens on the context of the path.
+ * <p>Any thread may {@link #add} a call, and writes it itself if there is a {@link SocketLoan}. All else happens on the
+ * context of the path.
  */
 final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall> {
   private static final int MOST_CALLS = 100_000;
@@ -63,10 +65,13 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
 
   private final ContextInternal context;
   private final BridgePath path;
-  private final ConcurrentLinkedQueue<Call> arriving = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Runnable> arriving = new ConcurrentLinkedQueue<>(); // calls and cancellations
   private final AtomicBoolean arrivalWaits = new AtomicBoolean();
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
   final WaitingCalls<PendingCall> places = new WaitingCalls<>(this); // the same calls
+  private volatile SocketLoan loan; // null while there is none
+  private volatile boolean isLeaving;
+  private int sentSinceAnswer;
   private long nextNumber = BridgeLink.FIRST_CALL;
   private boolean isMakingAgain;
   private boolean holds; // whether the session may hold a lock or something else
@@ -88,11 +93,23 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   }
 
   void add(Call call) {
-    if (context.inThread() && (arriving.isEmpty() || isMakingAgain)) { // else it would overtake earlier calls
+    SocketLoan offered = loan; // read before the queue: the loop ends a loan before it takes anything from there
+    boolean isNext = arriving.isEmpty(); // else it would overtake earlier calls
+    if (context.inThread() && (isNext || isMakingAgain)) {
       accept(call);
-      return;
+    } else if (isNext && offered != null && !isLeaving && offered.send(call, path.nowMs())) {
+      cancelWhenAsked(call, offered.number());
+    } else {
+      onLoop(() -> accept(call));
     }
-    arriving.add(call);
+  }
+
+  private void cancelWhenAsked(Call call, long number) {
+    call.onCancel(() -> onLoop(() -> cancel(number)));
+  }
+
+  private void onLoop(Runnable task) {
+    arriving.add(task);
     if (arrivalWaits.compareAndSet(false, true)) {
       context.nettyEventLoop().execute(this::arrive);
     }
@@ -101,7 +118,8 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   private void arrive() {
     arrivalWaits.set(false);
     for (int left = ARRIVALS_AT_ONCE; left > 0 && !arriving.isEmpty(); left--) {
-      accept(arriving.remove());
+      endLoan();
+      arriving.remove().run();
     }
     if (!arriving.isEmpty() && arrivalWaits.compareAndSet(false, true)) { // pings and answers need the loop, too
       context.nettyEventLoop().execute(this::arrive);
@@ -109,6 +127,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   }
 
   private void accept(Call call) {
+    endLoan();
     if (path.welcome != null && !isOfThisSession(call) && mayMove(call)) {
       makeAgain((ClientCall) call);
       return;
@@ -121,7 +140,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     }
     pending.put(waiting.number, waiting);
     places.add(waiting);
-    call.onCancel(() -> context.nettyEventLoop().execute(() -> cancel(waiting)));
+    cancelWhenAsked(call, waiting.number);
   }
 
   /** Such a call is older than those that are arriving. */
@@ -220,11 +239,16 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     if (waiting.sent) {
       repeats(waiting, now);
     }
-    waiting.sent = true;
-    waiting.sentMs = now;
+    sent(waiting, now);
     if (waiting.cancelled) {
       CallFrames.cancel(link.out(), waiting.number);
     }
+  }
+
+  private void sent(PendingCall call, long nowMs) {
+    call.sent = true;
+    call.sentMs = nowMs;
+    sentSinceAnswer++;
   }
 
   private void repeats(PendingCall waiting, long now) {
@@ -237,8 +261,9 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     }
   }
 
-  private void cancel(PendingCall waiting) {
-    if (!pending.containsKey(waiting.number) || waiting.cancelled) {
+  private void cancel(long number) {
+    PendingCall waiting = pending.get(number);
+    if (waiting == null || waiting.cancelled) {
       return;
     }
     waiting.cancelled = true;
@@ -249,6 +274,37 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     }
   }
 
+  // ---------------------------------------------------------------- lending the socket
+
+  /** Lends the socket if the next call would be sent at once. */
+  private void lend() {
+    endLoan();
+    if (path.link != null && path.welcome != null && path.closing == null && places.hasRoom()) {
+      loan = path.link.lend(nextNumber++);
+    }
+  }
+
+  /** Comes before all that looks at the calls or writes a frame. */
+  void endLoan() {
+    SocketLoan ending = loan;
+    if (ending == null) {
+      return;
+    }
+    loan = null;
+    SocketLoan.LentCall lent = ending.end();
+    if (lent != null) {
+      PendingCall written = new PendingCall(lent.call(), ending.number(), lent.sentMs());
+      pending.put(written.number, written);
+      places.addSent(written);
+      sent(written, lent.sentMs());
+    }
+  }
+
+  /** The program closes the client, so its later calls must not be sent ahead of that. On any thread. */
+  void leaving() {
+    isLeaving = true;
+  }
+
   // ---------------------------------------------------------------- answers
 
   /**
@@ -257,12 +313,17 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
    * @param confirm whether the host keeps what the call removed until it hears that the program has it
    */
   void answered(long number, Value result, HoldfastException failure, boolean confirm) {
+    endLoan();
     PendingCall answered = pending.get(number);
     if (answered == null || failure instanceof Unavailable && isSentAgain(answered)) {
       return;
     }
     boolean othersWait = forget(answered);
     path.proved(answered.sentMs);
+    if (sentSinceAnswer == 1) { // calls that come together are cheaper in one write of the loop
+      lend(); // before the caller wakes
+    }
+    sentSinceAnswer = 0;
     Call call = answered.call;
     if (failure != null) {
       call.fail(failure);
@@ -346,6 +407,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
         waiting -> refuse(waiting, !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
             + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
             + places.inFlight() + " unanswered calls, its limit")));
+    lend();
   }
 
   private Timeout unsentInTime(PendingCall waiting) {
@@ -353,6 +415,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   }
 
   private void failWhere(Predicate<PendingCall> which, Function<PendingCall, HoldfastException> why) {
+    endLoan();
     for (PendingCall waiting : new ArrayList<>(pending.values())) {
       if (pending.containsKey(waiting.number) && which.test(waiting)) { // a handler may have ended it meanwhile
         refuse(waiting, why.apply(waiting));

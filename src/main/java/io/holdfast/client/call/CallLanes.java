@@ -81,9 +81,7 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
   /** Returns true if the call is to be sent now. Otherwise it waits, and {@link #next} gives it in its turn. */
   boolean add(T added, boolean canSend) {
     LaneCall call = added;
-    ObjectLane lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
-    call.lane = lane;
-    lane.calls++;
+    ObjectLane lane = enter(call);
     if (canSend && waiting.isEmpty() && fits(call, usual) && fitsWindow(call)) {
       setInFlight(call, true);
       return true;
@@ -93,6 +91,17 @@ public final class CallLanes<T extends CallLanes.LaneCall> {
     waiting.add(call);
     review(lane);
     return false;
+  }
+
+  void addInFlight(LaneCall call) {
+    enter(call);
+    setInFlight(call, true);
+  }
+
+  private ObjectLane enter(LaneCall call) {
+    call.lane = lanes.computeIfAbsent(call.object, first -> new ObjectLane());
+    call.lane.calls++;
+    return call.lane;
   }
 
   /** Returns a call that is to be sent now; null if there is none. */

@@ -46,6 +46,16 @@ public final class WaitingCalls<T extends CallLanes.LaneCall> {
     }
   }
 
+  /** Whether a new call would get a place at once. */
+  public synchronized boolean hasRoom() {
+    return lanes.waiting().isEmpty() && !lanes.isFull();
+  }
+
+  /** Counts a call that was sent while there {@linkplain #hasRoom was room}. */
+  public synchronized void addSent(T call) {
+    lanes.addInFlight(call);
+  }
+
   /** The call is answered, or will never be sent. Returns whether others wait. */
   public synchronized boolean remove(T call) {
     lanes.remove(call);
