@@ -39,6 +39,23 @@ public final class ListenerType {
    * @param name in snake case, with the types of its parameters if it is overloaded
    */
   public record ListenerMethod(StringValue name, Method method, List<Conversion> parameters) {
+    /**
+     * Whether listeners may share these arguments, because all are texts, primitives or null.
+     *
+     * @param arguments null for none, as a proxy gets them
+     */
+    public static boolean cannotChange(Object[] arguments) {
+      for (int i = 0; arguments != null && i < arguments.length; i++) {
+        Object each = arguments[i];
+        if (!(each == null || each instanceof String || each instanceof Integer || each instanceof Long
+            || each instanceof Double || each instanceof Boolean || each instanceof Float || each instanceof Short
+            || each instanceof Byte || each instanceof Character)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
     /** Throws an {@link IllegalArgumentException} if an argument has no value. */
     public ListValue write(Object[] arguments) {
       List<Value> values = new ArrayList<>(parameters.size());

@@ -7,16 +7,13 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
-import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.overview.Loss;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
-import io.holdfast.value.Weight;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,7 +30,6 @@ import org.slf4j.LoggerFactory;
 final class ListenerTable {
   static final int MOST = 100_000;
   static final int MOST_OF_CLIENT = 25_000;
-  static final long LARGEST_EVENT = 2 << 20;
   static final long MAILBOX_BYTES = 16 << 20;
   static final long MOST_BYTES = 64 << 20;
   private static final Logger log = LoggerFactory.getLogger(ListenerTable.class);
@@ -49,8 +45,9 @@ final class ListenerTable {
   long bytes; // this and the rest: guarded by this
   int count;
   long durableBelow;
+  long sealedBelow; // these events get no more listeners, because they may leave or belong to an earlier call
   boolean continuesElsewhere;
-  private final ReferenceScope ofEvents;
+  private final EventWriter writer;
   private final Consumer<RemoteListener> sweep;
   private final Map<String, Mailbox> mailboxes = new LinkedHashMap<>();
   private Set<Mailbox> withNews = new LinkedHashSet<>();
@@ -68,8 +65,8 @@ final class ListenerTable {
   /** @param sweep gets each listener that has ended, on the object's context */
   ListenerTable(ReferenceOwner owner, ReferenceScope ofEvents, Consumer<RemoteListener> sweep) {
     this.owner = owner;
-    this.ofEvents = ofEvents;
     this.sweep = sweep;
+    writer = new EventWriter(ofEvents);
     usage = new ListenerUsage(owner);
   }
 
@@ -116,7 +113,7 @@ final class ListenerTable {
       mailbox.registered.get(id).additions = 1;
     }
     if (isNew || isInherited && hasUntrueEvents) {
-      add(Mailbox.PendingEvent.gap(nextNumber++, listener));
+      add(listener, EventContent.GAP);
     }
     return listener;
   }
@@ -200,14 +197,9 @@ final class ListenerTable {
       return;
     }
     try {
-      ListValue values = ofEvents.apply(() -> ResultLimit.convert(arguments, event::write));
-      long weight = Weight.of(values, LARGEST_EVENT + 1);
-      if (weight > LARGEST_EVENT) {
-        throw new IllegalArgumentException("it has more than " + LARGEST_EVENT + " bytes, the limit; send it in parts");
-      }
+      EventContent content = writer.write(event, arguments);
       synchronized (this) {
-        add(new Mailbox.PendingEvent(nextNumber++, listener, event.name(), values,
-            weight + 2 * Mailbox.PendingEvent.OVERHEAD));
+        add(listener, content);
       }
     } catch (RuntimeException | StackOverflowError unfit) {
       cannotSend(listener, event.method(), unfit);
@@ -215,7 +207,7 @@ final class ListenerTable {
   }
 
   private synchronized void cannotSend(RemoteListener listener, Method event, Throwable why) {
-    add(Mailbox.PendingEvent.gap(nextNumber++, listener));
+    add(listener, EventContent.GAP);
     owner.host().run(() -> reportDropped(1, "The arguments of " + event.getName() + " cannot be sent. The log says "
         + "why."));
     if (!hasWarned) {
@@ -225,12 +217,15 @@ final class ListenerTable {
     }
   }
 
-  private void add(Mailbox.PendingEvent event) {
-    Mailbox mailbox = event.listener().mailbox;
-    if (mailbox.hasEnded || event.listener().isReplaced) {
+  private void add(RemoteListener listener, EventContent content) {
+    Mailbox mailbox = listener.mailbox;
+    long number = nextNumber++;
+    if (mailbox.hasEnded || listener.isReplaced) {
       return;
     }
-    mailbox.add(event);
+    if (!mailbox.add(number, listener, content)) {
+      return; // the limits can wait for the next event, since a listener adds only a few bytes
+    }
     if (mailbox.bytes > MAILBOX_BYTES_IF_SHORT) {
       dropped += mailbox.shrinkTo(owner.host().shortOfMemory() ? MAILBOX_BYTES_IF_SHORT : MAILBOX_BYTES);
     }
@@ -255,6 +250,7 @@ final class ListenerTable {
 
   synchronized void callBegins() {
     firstOfCall = nextNumber;
+    sealedBelow = nextNumber;
   }
 
   /** The changes of the latest call were taken back. */
@@ -291,12 +287,14 @@ final class ListenerTable {
     synchronized (this) {
       below = owner.isInCall() ? firstOfCall : nextNumber;
       isEarly = below < nextNumber;
+      sealedBelow = Math.max(sealedBelow, below);
       due = withNews;
       withNews = new LinkedHashSet<>(isEarly ? due : Set.of());
       lost = dropped;
       dropped = 0;
       willRelease = false;
     }
+    writer.forget();
     if (lost > 0) {
       reportDropped(lost, "A listener is too far behind, and is told so. Let it work faster, or send fewer events.");
     }

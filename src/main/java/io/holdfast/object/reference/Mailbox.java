@@ -3,9 +3,6 @@ package io.holdfast.object.reference;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.object.session.SessionLedger;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.StateJson;
-import io.holdfast.value.Value;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,29 +25,6 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   Map<Long, Registration> registered = new LinkedHashMap<>();
   private ArrayDeque<PendingEvent> events = new ArrayDeque<>(0);
   private final Map<RemoteListener, Long> missed = new LinkedHashMap<>(); // with the number of the last dropped event
-
-  /**
-   * A call of a listener.
-   *
-   * @param number ascends over all events of the instance
-   * @param method {@code None} if it stands for events that are lost
-   */
-  record PendingEvent(long number, RemoteListener listener, Value method, ListValue arguments, long bytes) {
-    /** What an event takes in the heap besides its arguments. */
-    static final long OVERHEAD = 48;
-
-    static PendingEvent gap(long number, RemoteListener listener) {
-      return new PendingEvent(number, listener, Value.none(), Value.list(), OVERHEAD);
-    }
-
-    boolean repeats(PendingEvent other) {
-      return method == other.method && arguments == other.arguments;
-    }
-
-    boolean isGap() {
-      return method == Value.none();
-    }
-  }
 
   /** A listener that the instance may still have. */
   static final class Registration extends WeakReference<RemoteListener> {
@@ -91,13 +65,19 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   void restart() {
   }
 
-  void add(PendingEvent event) {
+  /** Returns false if the call has only added its listener to the latest event. */
+  boolean add(long number, RemoteListener listener, EventContent content) {
     PendingEvent last = events.peekLast();
-    boolean shares = last != null && last.method == event.method && last.listener != event.listener
-        && StateJson.isSurelySame(last.arguments, event.arguments);
-    events.add(!shares ? event
-        : new PendingEvent(event.number, event.listener, last.method, last.arguments, PendingEvent.OVERHEAD));
-    weigh(events.getLast().bytes);
+    boolean continues = last != null && last.continuesWith(listener, content);
+    if (continues && last.number() >= listeners.sealedBelow
+        && last.listeners().size() < PendingEvent.MOST_LISTENERS) {
+      last.listeners().add(listener);
+      weigh(PendingEvent.OVERHEAD);
+      return false;
+    }
+    events.add(PendingEvent.of(number, listener, continues ? last.content() : content, continues));
+    weigh(events.getLast().bytesInHeap());
+    return true;
   }
 
   private void weigh(long more) {
@@ -105,28 +85,37 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
     listeners.bytes += more;
   }
 
-  /** Drops the oldest events until the others fit, and returns how many. */
+  /** Drops the oldest events until the others fit, and returns how many calls of listeners that has cost. */
   int shrinkTo(long mostBytes) {
-    int before = events.size();
+    int calls = 0;
     while (bytes > mostBytes) {
       PendingEvent oldest = events.remove();
-      weigh(-oldest.bytes);
-      missed.put(oldest.listener, oldest.number);
+      weigh(-oldest.bytesInHeap());
+      long number = oldest.number();
+      for (RemoteListener each : oldest.listeners()) {
+        missed.put(each, number++);
+      }
+      calls += oldest.listeners().size();
     }
-    return before - events.size();
+    return calls;
   }
 
   /** Forgets the events from this number on, which never were durable. */
   void takeBack(long first) {
-    while (!events.isEmpty() && events.getLast().number >= first) {
-      weigh(-events.removeLast().bytes);
+    while (!events.isEmpty() && events.getLast().number() >= first) {
+      weigh(-events.removeLast().bytesInHeap());
     }
   }
 
   /** The receiver has all events below this number. */
   void confirm(long next) {
-    while (!events.isEmpty() && events.getFirst().number < next) {
-      weigh(-events.remove().bytes);
+    while (!events.isEmpty() && events.getFirst().number() < next) {
+      PendingEvent oldest = events.remove();
+      weigh(-oldest.bytesInHeap());
+      if (next < oldest.end()) {
+        events.addFirst(oldest.part((int) (next - oldest.number()), oldest.listeners().size()));
+        weigh(events.getFirst().bytesInHeap());
+      }
     }
     missed.values().removeIf(last -> last < next);
     if (events.isEmpty()) {
@@ -135,17 +124,19 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   }
 
   /** The gaps, and then the oldest durable events. */
-  List<PendingEvent> batch(int mostEvents) {
+  List<PendingEvent> batch(int mostCalls) {
     List<PendingEvent> batch = new ArrayList<>();
     missed.forEach((listener, last) -> batch.add(PendingEvent.gap(last, listener)));
     batch.sort(Comparator.comparingLong(PendingEvent::number));
     long weight = 0;
+    int room = mostCalls - batch.size();
     for (PendingEvent event : events) {
-      if (event.number >= listeners.durableBelow || weight >= BATCH_BYTES || batch.size() >= mostEvents) {
+      if (event.number() >= listeners.durableBelow || weight >= BATCH_BYTES || room <= 0) {
         break;
       }
-      weight += event.bytes;
-      batch.add(event);
+      batch.add(event.listeners().size() <= room ? event : event.part(0, room));
+      weight += event.bytesToSend();
+      room -= event.listeners().size();
     }
     return batch;
   }

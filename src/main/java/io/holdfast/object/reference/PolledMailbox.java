@@ -20,7 +20,7 @@ final class PolledMailbox extends Mailbox {
   private static final long SECOND_LIST_MS = 500;
   /** It learns that earlier when the instance has let go of so many. */
   private static final int MANY_RELEASED = 1_000;
-  private static final int MOST_EVENTS = 1 << 20;
+  private static final int MOST_CALLS = 1 << 20;
 
   private int released; // since the client was told
   // on the object's context
@@ -29,7 +29,7 @@ final class PolledMailbox extends Mailbox {
   private Call poll; // null unless one waits
   private long next;
   private long sentNext; // what confirms the last answer
-  private int mostEvents = MOST_EVENTS;
+  private int mostCalls = MOST_CALLS;
   private long listDueMs;
   private boolean hasReplacedStream;
   private boolean makesCopies;
@@ -54,7 +54,7 @@ final class PolledMailbox extends Mailbox {
       hasReplacedStream = itsStream.truth();
     }
     // An answer that has not arrived may have been too long for the client's frames.
-    mostEvents = next < sentNext ? 1 : Math.min(MOST_EVENTS, 8 * mostEvents);
+    mostCalls = next < sentNext ? 1 : Math.min(MOST_CALLS, 8 * mostCalls);
     synchronized (listeners) {
       confirm(next);
       if (!itsStream.truth()) { // the client has given up its earlier listeners, perhaps for an unreadable event
@@ -87,7 +87,7 @@ final class PolledMailbox extends Mailbox {
     List<PendingEvent> batch;
     Value held = Value.none();
     synchronized (listeners) {
-      batch = batch(mostEvents);
+      batch = batch(mostCalls);
       if (nowMs >= listDueMs || released >= MANY_RELEASED) {
         super.prune();
         released = 0;
@@ -97,7 +97,7 @@ final class PolledMailbox extends Mailbox {
       }
     }
     if (!batch.isEmpty() || held != Value.none()) {
-      sentNext = batch.isEmpty() ? next : batch.get(batch.size() - 1).number() + 1;
+      sentNext = batch.isEmpty() ? next : batch.get(batch.size() - 1).end();
       take().succeed(DictValue.of("stream", stream, "next", sentNext, "events", written(batch), "held", held));
     } else if (timer == null) {
       timer = owner.host().clock().after(listDueMs - nowMs, () -> {
@@ -110,13 +110,15 @@ final class PolledMailbox extends Mailbox {
   /** An event that several listeners get in a row is written once, if the client makes a copy for each. */
   private Value written(List<PendingEvent> batch) {
     List<Value> events = new ArrayList<>();
-    for (int i = 0; i < batch.size();) {
-      PendingEvent first = batch.get(i);
-      List<Value> ids = new ArrayList<>();
-      while (i < batch.size() && (ids.isEmpty() || makesCopies && batch.get(i).repeats(first))) {
-        ids.add(batch.get(i++).listener().id);
+    for (PendingEvent event : batch) {
+      List<Value> ids = new ArrayList<>(event.listeners().size());
+      event.listeners().forEach(each -> ids.add(each.id));
+      EventContent content = event.content();
+      if (makesCopies) {
+        events.add(Value.list(new ListValue(ids), content.method(), content.arguments()));
+      } else {
+        ids.forEach(id -> events.add(Value.list(Value.list(id), content.method(), content.arguments())));
       }
-      events.add(Value.list(new ListValue(ids), first.method(), first.arguments()));
     }
     return new ListValue(events);
   }

@@ -79,9 +79,13 @@ final class PushedMailbox extends Mailbox {
   private Future<?> put(List<PendingEvent> batch) {
     return owner.services().call(receiver, "size", Arguments.none()).compose(size ->
         size instanceof IntValue items && items.value() < LONGEST_QUEUE ? putItems(batch.stream()
-            .map(each -> Value.tuple(each.isGap() ? MISSED : Value.of(nameOf(each)), each.arguments())).toList())
+            .map(PushedMailbox::itemOf).toList())
             : Future.failedFuture(new Full("it has " + LONGEST_QUEUE + " items")),
         unread -> Future.failedFuture(HoldfastException.ofCallNotMade(unread)));
+  }
+
+  private static TupleValue itemOf(PendingEvent event) {
+    return Value.tuple(event.isGap() ? MISSED : Value.of(nameOf(event)), event.content().arguments());
   }
 
   private Future<Value> putItems(List<TupleValue> items) {
@@ -91,11 +95,11 @@ final class PushedMailbox extends Mailbox {
   private Future<?> call(PendingEvent event) {
     return event.isGap() ? Future.failedFuture(new HoldfastException.Gap("it may have missed events"))
         : owner.services().call(receiver, nameOf(event),
-            Arguments.positional(event.arguments().items()).forOverload(Arguments.BEST_FIT));
+            Arguments.positional(event.content().arguments().items()).forOverload(Arguments.BEST_FIT));
   }
 
   private static String nameOf(PendingEvent event) {
-    return ((StringValue) event.method()).value().split("\\(")[0];
+    return ((StringValue) event.content().method()).value().split("\\(")[0];
   }
 
   private void sent(List<PendingEvent> batch, Throwable failure) {
@@ -112,7 +116,7 @@ final class PushedMailbox extends Mailbox {
       warn(failure);
     }
     synchronized (listeners) {
-      confirm(batch.get(batch.size() - 1).number() + 1);
+      confirm(batch.get(batch.size() - 1).end());
     }
     mayHaveMissed = failure != null && isQueue(receiver);
     atOnce = isQueue(receiver) && refusals == 0 ? Math.min(atOnce + 1, MOST_AT_ONCE) : atOnce;

@@ -7,7 +7,8 @@
  *
  * <p><b>Events wait at the object.</b> The class gets a {@code RemoteListener}, which puts each event into a bounded
  * {@code Mailbox} and returns. A client polls its own mailbox; a queue or another object gets calls. Polls are answered
- * beside the turns, and write nothing.
+ * beside the turns, and write nothing. An event that several listeners of a client get in a row is one
+ * {@code PendingEvent}.
  *
  * <p><b>The class decides how long it has a listener.</b> Only it and waiting events refer to one strongly, so nobody
  * has to know which method removes it.

@@ -58,6 +58,8 @@ class StoredReferencesTest {
 
     Future<Integer> sell(String item);
 
+    Future<Void> sellSlowly(String item);
+
     Future<Void> spoil();
 
     Future<Void> spoilLater();
@@ -106,6 +108,11 @@ class StoredReferencesTest {
       listeners.forEach(each -> each.accept(item));
       queues.forEach(each -> each.put(item));
       return ear == null ? Future.succeededFuture(sold) : ear.hear(item);
+    }
+
+    /** The next call then waits, and begins as soon as this one ends. */
+    public Future<Void> sellSlowly(String item) {
+      return Vertx.currentContext().owner().timer(20).compose(later -> sell(item)).mapEmpty();
     }
 
     /** Its event has time to leave before the call is taken back. */
@@ -256,6 +263,29 @@ class StoredReferencesTest {
       assertThat(await(queue.get())).isEqualTo(Value.tuple(Value.of("accept"), Value.list(Value.of(item))));
     }
     assertThat(await(shop.unlisten(listener))).isTrue();
+  }
+
+  @Test
+  void aCallThatIsTakenBackSendsNoEventThoughTheCallBeforeHasSentTheSame() {
+    start(false);
+    shop.listen(item -> heard.add("one " + item));
+    await(shop.listen(item -> heard.add("other " + item)));
+    shop.sellSlowly("spoilt");
+    assertThat(failureOf(shop.spoil())).isInstanceOf(TooLarge.class);
+    shop.sell("tea");
+    heard.expect("one spoilt", "other spoilt", "one tea", "other tea");
+  }
+
+  @Test
+  void theEventsOfANewListenerWaitForTheNoticeThatTheLastOneHasEnded() {
+    start(false);
+    await(shop.listenForNow(heard::add));
+    client.onListenerNotice(notice -> {
+      shop.listen(heard::add).compose(added -> shop.sell("tea")).compose(sold -> shop.sell("jam")).await();
+      heard.add(notice.kind());
+    });
+    shop.spoil();
+    heard.expect(ENDED, "tea", "jam");
   }
 
   @Test
