@@ -1,7 +1,6 @@
 package io.holdfast.client.listener;
 
 import io.holdfast.client.ListenerNotice;
-import io.holdfast.value.Value;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Gives the listeners of one context their events and notices, one at a time. */
 final class EventRun {
@@ -27,12 +26,19 @@ final class EventRun {
   private final ListenerFeeds feeds;
   private final String object;
   private final ContextInternal context;
-  private final Deque<Supplier<Future<?>>> steps = new ArrayDeque<>();
+  private final Deque<Step> steps = new ArrayDeque<>();
   private final Promise<Void> done = Promise.promise();
+  private volatile boolean isUndeployed; // asking the promise would take a lock for each listener
   private final Closeable atUndeployment = closed -> { // a Future of its listener may never complete then
+    isUndeployed = true;
     done.tryComplete();
     closed.succeed();
   };
+  private int position; // among the listeners of the first step
+
+  /** One event or notice for several listeners. */
+  private record Step(List<LocalListener> listeners, Function<LocalListener, Future<?>> action) {
+  }
 
   /** @param context null for a thread that may block */
   EventRun(ListenerFeeds feeds, String object, ContextInternal context) {
@@ -41,18 +47,18 @@ final class EventRun {
     this.context = context;
   }
 
-  void addEvent(LocalListener listener, String method, List<Value> arguments) {
-    steps.add(() -> {
+  void addEvent(List<LocalListener> listeners, ArrivedEvent event) {
+    steps.add(new Step(listeners, listener -> {
       try {
-        return listener.hear(object, method, arguments);
+        return listener.hear(object, event);
       } catch (RuntimeException | LinkageError | StackOverflowError unfit) {
         return tell(listener, ListenerNotice.Kind.MISSED, "an event does not fit its interface: " + unfit.getMessage());
       }
-    });
+    }));
   }
 
-  void addNotice(LocalListener listener, ListenerNotice.Kind kind, String reason) {
-    steps.add(() -> tell(listener, kind, reason));
+  void addNotice(List<LocalListener> listeners, ListenerNotice.Kind kind, String reason) {
+    steps.add(new Step(listeners, listener -> tell(listener, kind, reason)));
   }
 
   private Future<?> tell(LocalListener listener, ListenerNotice.Kind kind, String reason) {
@@ -85,8 +91,8 @@ final class EventRun {
   }
 
   private void run() {
-    for (int left = IN_A_ROW; !steps.isEmpty() && !done.future().isComplete() && !feeds.isClosed();) {
-      Future<?> later = steps.remove().get();
+    for (int left = IN_A_ROW; !steps.isEmpty() && !isUndeployed && !feeds.isClosed();) {
+      Future<?> later = serveNext();
       if (later != null && !later.isComplete()) {
         later.onComplete(handled -> resume());
         return;
@@ -96,5 +102,15 @@ final class EventRun {
       }
     }
     done.tryComplete();
+  }
+
+  private Future<?> serveNext() {
+    Step step = steps.element();
+    LocalListener listener = step.listeners.get(position++);
+    if (position == step.listeners.size()) {
+      steps.remove();
+      position = 0;
+    }
+    return step.action.apply(listener);
   }
 }

@@ -18,6 +18,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -98,7 +99,7 @@ final class ListenerFeed {
       stream = answer.get("stream");
       next = answer.get("next");
       abandoned.clear();
-      ((ListValue) answer.get("events")).items().forEach(each -> add(((ListValue) each).items(), runs));
+      addEvents(((ListValue) answer.get("events")).items(), runs);
       if (answer.get("held") instanceof ListValue held) {
         keepOnly(new HashSet<>(held.items()), runs);
       }
@@ -113,23 +114,39 @@ final class ListenerFeed {
     return runs.computeIfAbsent(listener.context(), context -> new EventRun(feeds, object, context));
   }
 
-  private void add(List<Value> event, Map<ContextInternal, EventRun> runs) {
-    for (Value id : ((ListValue) event.get(0)).items()) {
+  /** Most events have the listeners of the one before, which are then not looked up again. */
+  private void addEvents(List<Value> events, Map<ContextInternal, EventRun> runs) {
+    Value ids = Value.none();
+    Map<EventRun, List<LocalListener>> listeners = Map.of();
+    for (Value each : events) {
+      List<Value> event = ((ListValue) each).items();
+      if (!event.get(0).equals(ids)) {
+        ids = event.get(0);
+        listeners = listenersOf((ListValue) ids, runs);
+      }
+      listeners.forEach((run, its) -> add(event, its, run));
+    }
+  }
+
+  private Map<EventRun, List<LocalListener>> listenersOf(ListValue ids, Map<ContextInternal, EventRun> runs) {
+    Map<EventRun, List<LocalListener>> found = new LinkedHashMap<>();
+    for (Value id : ids.items()) {
       LocalListener listener = byId.get(((IntValue) id).value());
       if (listener == null || listener.isAbandoned()) {
         abandoned.add(id);
       } else {
-        add(listener, event, runs);
+        found.computeIfAbsent(runOf(listener, runs), first -> new ArrayList<>()).add(listener);
       }
     }
+    return found;
   }
 
-  private void add(LocalListener listener, List<Value> event, Map<ContextInternal, EventRun> runs) {
+  private static void add(List<Value> event, List<LocalListener> listeners, EventRun run) {
     if (event.get(1) instanceof StringValue method) {
-      runOf(listener, runs).addEvent(listener, method.value(), ((ListValue) event.get(2)).items());
+      run.addEvent(listeners, new ArrivedEvent(method.value(), ((ListValue) event.get(2)).items()));
     } else {
-      runOf(listener, runs).addNotice(listener, ListenerNotice.Kind.MISSED, "the object has restarted or moved to "
-          + "another host, or the listener was too slow, or an event could not be sent");
+      run.addNotice(listeners, ListenerNotice.Kind.MISSED, "the object has restarted or moved to another host, or the "
+          + "listener was too slow, or an event could not be sent");
     }
   }
 
@@ -149,8 +166,8 @@ final class ListenerFeed {
           byKey.put(each.key, each);
         }
       } else if (!stream.equals(each.stream) && !each.isAbandoned()) {
-        runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, "its session has ended, or the object has "
-            + "restarted without it");
+        runOf(each, runs).addNotice(List.of(each), ListenerNotice.Kind.ENDED, "its session has ended, or the object "
+            + "has restarted without it");
       }
     }
   }
@@ -171,7 +188,7 @@ final class ListenerFeed {
     synchronized (feeds) {
       feeds.remove(object);
       byId.values().stream().filter(each -> !each.isAbandoned())
-          .forEach(each -> runOf(each, runs).addNotice(each, ListenerNotice.Kind.ENDED, why.getMessage()));
+          .forEach(each -> runOf(each, runs).addNotice(List.of(each), ListenerNotice.Kind.ENDED, why.getMessage()));
     }
     if (!opened.tryFail(!(why instanceof NoSuchOperation) ? why : new NoSuchOperation("'" + object + "' takes no "
         + "listeners. Only a plain Java class in a host of version 0.8 or later does; upgrade the host, or share the "

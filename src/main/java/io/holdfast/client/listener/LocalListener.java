@@ -99,12 +99,12 @@ final class LocalListener {
    * @return null unless it has returned a Future
    * @throws IllegalArgumentException if the event does not fit its interface
    */
-  Future<?> hear(String object, String name, List<Value> values) {
-    ListenerType.ListenerMethod event = type.event(name);
+  Future<?> hear(String object, ArrivedEvent arrived) {
+    ListenerType.ListenerMethod event = type.event(arrived.method);
     if (event == null) {
       return null;
     }
-    Object[] arguments = scope.apply(() -> event.read(values));
+    Object[] arguments = arrived.argumentsFor(event, scope);
     try {
       return event.method().invoke(key.listener, arguments) instanceof Future<?> later
           ? later.onFailure(failure -> failed(object, failure)) : null;
