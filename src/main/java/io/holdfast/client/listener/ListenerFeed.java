@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Polls one object for the events of a client's listeners, for as long as it has any. The next poll leaves when the
- * events of the last are handled, so a slow listener costs the client no memory.
+ * Polls one object for the events of a client's listeners, for as long as it has any. The next poll leaves while the
+ * events of the last are handled, and its answer waits for that. So a slow listener costs the client two answers.
  */
 final class ListenerFeed {
   private static final Backoff PAUSES = new Backoff(50, 2_000);
@@ -51,6 +51,7 @@ final class ListenerFeed {
   private long polls;
   private final Set<Value> abandoned = new LinkedHashSet<>(); // for the next poll to report
   // of the one poll that is under way
+  private Future<?> handled = Future.succeededFuture(); // the events of the answer before
   private int failures;
   private int refusals;
 
@@ -86,12 +87,15 @@ final class ListenerFeed {
       position = Arguments.positional(stream == null ? Value.of("") : stream, next, Value.of(true),
           Value.list(List.copyOf(abandoned)));
     }
-    feeds.calls.poll(object, ReferenceNames.EVENTS, position, POLL_MS).compose(answer -> answered((DictValue) answer))
-        .onSuccess(handled -> poll()).onFailure(this::failed);
+    feeds.calls.poll(object, ReferenceNames.EVENTS, position, POLL_MS)
+        .eventually(() -> handled) // a failure waits, too, because its notices must follow the events
+        .compose(answer -> answered((DictValue) answer)).onSuccess(ready -> poll()).onFailure(this::failed);
   }
 
+  /** Completes when the next poll may leave. */
   private Future<?> answered(DictValue answer) {
     Map<ContextInternal, EventRun> runs = new LinkedHashMap<>();
+    boolean pollsAhead;
     synchronized (feeds) {
       if (stream == null) {
         byId.values().forEach(each -> each.stream = answer.get("stream"));
@@ -103,11 +107,14 @@ final class ListenerFeed {
       if (answer.get("held") instanceof ListValue held) {
         keepOnly(new HashSet<>(held.items()), runs);
       }
+      // Without listeners the next poll ends this feed, and the events of its successor must not overtake these.
+      pollsAhead = !byId.isEmpty();
     }
     failures = 0;
     refusals = 0;
     opened.tryComplete();
-    return Future.all(runs.values().stream().map(EventRun::start).toList());
+    handled = Future.all(runs.values().stream().map(EventRun::start).toList());
+    return pollsAhead ? Future.succeededFuture() : handled;
   }
 
   private EventRun runOf(LocalListener listener, Map<ContextInternal, EventRun> runs) {
