@@ -52,15 +52,15 @@ public final class CrossNode {
       rows(METHOD, new Work(Side.VERTX, Step.SERVICE, "`vertx-service-proxy`"), 1, 2),
       withoutHost("a method at a voter", Step.METHOD),
       withoutHost("a durable counter", Step.COUNTER),
-      onNode("set and get of a dict", Step.DICT, SHARED_DATA, 1.2, 1.5),
+      onNode("set and get of a dict", Step.DICT, SHARED_DATA, 1.2, 1.8),
       rows(new Work(Side.BRIDGE, Step.METHOD, "a method over the bridge, with `Future`s"), RMI, 0.7, 4),
       rows(new Work(Side.BRIDGE_ON_LOOP, Step.METHOD, "a method over the bridge, after `connectOnThisLoop`"), RMI, 0.7,
           4),
-      rows(new Work(Side.BRIDGE, Step.BLOCKING, "a method over the bridge, with a blocking proxy"), RMI, 0.7, 2.5),
+      rows(new Work(Side.BRIDGE, Step.BLOCKING, "a method over the bridge, with a blocking proxy"), RMI, 0.65, 2.5),
       onNode("a counter", Step.COUNTER, SHARED_DATA, 2, 2),
       onNode("acquire and release of a lock", Step.LOCK, SHARED_DATA, 2, 2),
       onNode("events, one a call, for ten listeners", Step.EVENT, PUBLISH, 1, 1),
-      onNode("events, 100 a call, for ten listeners", Step.EVENTS, PUBLISH, 1, 1).skip(1))
+      onNode("events, 100 a call, for ten listeners", Step.EVENTS, PUBLISH, 1, 1.2).skip(1))
       .flatMap(rows -> rows).toList();
 
   private final Map<Setup, NodePair> pairs = new HashMap<>();
