@@ -92,6 +92,7 @@ class ReadmeIT {
         Path.of(path, "python3"))), "python3 is not installed");
     List<String> commands = new ArrayList<>(blocks("bash"));
     commands.removeAll(blocks("bash", FirstPathIT.twoNodesOfTheReadme()));
+    commands.addAll(blocks("bash", text(Path.of("examples/first-queue/README.md"))));
     assertThat(type(commands)).as("commands with an output").isPositive();
   }
 
@@ -156,6 +157,7 @@ class ReadmeIT {
           words.add(0, program);
           compared += shows(line, command.group(3), CommandRun.program(directory, own, words).ended());
         }
+        case "kill" -> hosts.remove(hosts.size() - 1).terminate().ended();
         case "curl" -> curl(line, words);
         case "javac" -> compile(words);
         case "mvn" -> assertThat(words).as("what runs this test").containsExactly("verify");
