@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the README's first example and the manual's first three pages as a reader does: saves the files, types the
+ * Follows the README's first example and the manual's first four pages as a reader does: saves the files, types the
  * commands into a shell, and expects the output that their comments show. Only the ports differ.
  */
 @LongTest
@@ -91,9 +91,10 @@ class FirstPathIT {
   @Test
   @ReleaseTest
   @StartsCluster
-  void theThreePagesRunOneAfterTheOther() throws Exception {
+  void theFirstPagesRunOneAfterTheOther() throws Exception {
     String nodes = read("docs/cluster.md").split("\n## Three hosts on one machine\n")[0]; // ClusterGuideIT has the rest
-    assertThat(follow(work, read("docs/objects.md") + nodes + read("docs/languages.md"))).isGreaterThanOrEqualTo(15);
+    String pages = read("docs/objects.md") + read("docs/durable-objects.md") + nodes + read("docs/languages.md");
+    assertThat(follow(work, pages)).isGreaterThanOrEqualTo(22);
   }
 
   @Test
