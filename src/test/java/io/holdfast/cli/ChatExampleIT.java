@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -26,10 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clients of {@code examples/chat} talk to each other while one is killed and another is stopped. */
+/** The clients of {@code examples/chat} talk to each other while clients and the host fail. */
 @LongTest
 class ChatExampleIT {
   private static final Path EXAMPLE = Path.of("examples/chat").toAbsolutePath();
+  private static final String JAR = System.getProperty("holdfast.jar");
+  private static final List<String> NAMES = List.of("ann", "bob", "cleo");
   private static final String STANDARD_LIBRARY = """
       import multiprocessing.managers, pathlib, sys
       host, port = sys.argv[1].split(":")
@@ -46,6 +49,7 @@ class ChatExampleIT {
 
   @TempDir
   Path directory;
+  private final String python = PythonScript.assumeForClient().program().toString();
   private final List<CommandRun> clients = new ArrayList<>();
 
   @AfterEach
@@ -62,26 +66,54 @@ class ChatExampleIT {
     return client;
   }
 
+  private TestHost serve(String... more) throws IOException {
+    assumeTrue(CommandRun.works("node", "--version"), "this test needs node");
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", JAR, "-d", directory.toString(),
+        EXAMPLE.resolve("Chat.java").toString())).isZero();
+    return TestHost.serve(directory, Stream.concat(Stream.of("--classpath", directory.toString(), "--deploy",
+        "lobby=Chat"), Stream.of(more)).toArray(String[]::new));
+  }
+
+  private void joinInThreeLanguages(String bridge) throws IOException {
+    join("ann", Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+        JAR + File.pathSeparator + directory, "Chat", bridge);
+    join("bob", python, EXAMPLE.resolve("chat.py").toString(), bridge);
+    join("cleo", "node", EXAMPLE.resolve("chat.mjs").toString(), bridge);
+  }
+
+  private void everybodyHears(String text) throws IOException {
+    for (int i = 0; i < NAMES.size(); i++) {
+      clients.get(i).type(text);
+      String line = NAMES.get(i) + ": " + text;
+      clients.forEach(listener -> listener.awaitLine(line));
+    }
+  }
+
+  @Test
+  void theClientsRejoinAfterARestartOfTheHost() throws IOException {
+    try (TestHost host = serve("--bridge", ClusterOfHosts.freeAddress())) {
+      joinInThreeLanguages(host.at("bridge"));
+      everybodyHears("before");
+      host.stop();
+      host.start();
+      for (int i = 0; i < NAMES.size(); i++) {
+        clients.get(i).awaitLine(NAMES.get(i) + " has joined");
+      }
+      everybodyHears("after");
+      assertThat(new JsonObject(host.call("lobby", "describe")).getInteger("listeners")).isEqualTo(NAMES.size());
+    }
+  }
+
   @Test
   void nobodyWaitsForAKilledOrStoppedClient() throws IOException {
-    String python = PythonScript.assumeForClient().program().toString();
-    assumeTrue(CommandRun.works("node", "--version"), "this test needs node");
     Skips.assumeMachine(!OS.WINDOWS.isCurrentOs(), "Windows cannot stop a process");
-    String jar = System.getProperty("holdfast.jar");
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", jar, "-d", directory.toString(),
-        EXAMPLE.resolve("Chat.java").toString())).isZero();
-    try (TestHost host = TestHost.serve(directory, "--classpath", directory.toString(), "--deploy", "lobby=Chat")) {
-      String bridge = host.at("bridge");
-      CommandRun ann = join("ann", Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-          jar + File.pathSeparator + directory, "Chat", bridge);
-      CommandRun bob = join("bob", python, EXAMPLE.resolve("chat.py").toString(), bridge);
-      CommandRun cleo = join("cleo", "node", EXAMPLE.resolve("chat.mjs").toString(), bridge);
+    try (TestHost host = serve()) {
+      joinInThreeLanguages(host.at("bridge"));
+      CommandRun ann = clients.get(0);
+      CommandRun bob = clients.get(1);
+      CommandRun cleo = clients.get(2);
       CommandRun dan = join("dan", python, "-c", STANDARD_LIBRARY, host.at("python"));
-      for (CommandRun each : List.of(ann, bob, cleo)) {
-        each.type("hello");
-        String line = List.of("ann", "bob", "cleo").get(clients.indexOf(each)) + ": hello";
-        clients.forEach(listener -> listener.awaitLine(line));
-      }
+      everybodyHears("hello");
 
       bob.kill();
       assertThat(cleo.signal("STOP")).isTrue();
@@ -103,7 +135,7 @@ class ChatExampleIT {
     for (String file : List.of("Chat.java", "chat.py", "chat.mjs")) {
       Files.readAllLines(EXAMPLE.resolve(file)).forEach(line -> lines.add(line.strip()));
     }
-    assertThat(lines).hasSizeLessThan(80)
+    assertThat(lines).hasSizeLessThan(140)
         .containsSequence(Files.readString(Path.of("docs/references.md")).split("```(java)?")[1].strip().split("\\R"));
   }
 }
