@@ -1,19 +1,24 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -101,6 +106,37 @@ class ProtocolPageTest extends BridgeHost {
     RawClient client = stranger();
     replay(client, lines("wire").subList(0, 4)); // the handshake
     assertThat(replay(client, lines("wire batch"))).isEqualTo(4);
+  }
+
+  /** As in examples/two-nodes. */
+  public static class Employee {
+    private final List<Consumer<Long>> listeners = new ArrayList<>();
+    private long salary = 1000;
+
+    public void onRaise(Consumer<Long> listener) {
+      listeners.add(listener);
+    }
+
+    public long raiseSalary(int percent) {
+      salary += salary * percent / 100;
+      listeners.forEach(listener -> listener.accept(salary));
+      return salary;
+    }
+  }
+
+  @Test
+  void aListenerGetsEachEventUntilAPollConfirmsIt() throws IOException {
+    await(vertx().deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)));
+    RawClient client = stranger();
+    replay(client, lines("wire").subList(0, 4)); // the handshake
+    List<String> shown = lines("wire listener");
+    replay(client, shown.subList(0, 1));
+    String first = new String(client.readBytes(), StandardCharsets.UTF_8);
+    String stream = new JsonObject(first).getJsonObject("body").getJsonObject("result").getString("stream");
+    List<String> lines = shown.stream().map(line -> line.replace("STREAM", stream)).toList();
+    assertThat("< " + first).isEqualTo(lines.get(1));
+    assertThat(replay(client, lines.subList(2, lines.size()))).isEqualTo(5);
+    replay(client, lines.subList(lines.size() - 2, lines.size())); // the same poll has confirmed nothing new
   }
 
   /** Says what the page says and expects what it answers. @return how many frames were said */
