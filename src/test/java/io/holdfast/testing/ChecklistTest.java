@@ -11,6 +11,9 @@ import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,8 +73,8 @@ class ChecklistTest extends HostPerTest {
       texts.add("x".repeat(letters) + Math.min(0, nextId++));
     }
 
-    public void send() throws InterruptedException {
-      Thread.sleep(forgotten.password.length() + marked.password.length());
+    public void print(String file) throws IOException {
+      Files.write(Path.of(file), texts);
     }
   }
 
