@@ -44,16 +44,20 @@ FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool:
 FOR_ASYNCIO[_operations.NamespaceOperations] = FOR_ASYNCIO.pop(proxies.Namespace)  # it has methods, not attributes
 CONSTRUCTED = (manager.Manager, holdfast.Formerly, holdfast.ActorKit)
 INTERNAL = {"Pipeline.call", "Pipeline.release", "Together.add", "Together.result"}  # only proxies call them
+UNREMARKABLE = {"__init__", "__init_subclass__", "__reduce__", "__repr__", "__get_pydantic_core_schema__"}
 LIKE: Dict[Class, Class] = {locks.RLock: locks.Lock, locks.Condition: locks.Lock}  # only the differences are listed
+ALIKE = (locks.Semaphore, locks._Half)  # some of their methods have the descriptions of a Lock
 
 
 class Member(NamedTuple):
-    """A function, method or property. `result` is empty for a constructor. `operation` is a link, or empty."""
+    """A function, method or property. `result` is empty for a constructor. `operation` is a link, or empty.
+    `is_generated` if generate.py has written it from that operation, whose signature it has."""
 
     call: str
     result: str
     doc: str
     operation: str = ""
+    is_generated: bool = False
 
 
 @functools.lru_cache(maxsize=None)
@@ -78,6 +82,7 @@ def code(node: ast.AST) -> str:
     text = re.sub(r"(?<!=)'([A-Z][\w\[\], ]*)'", r"\1", ast.unparse(node))
     text = re.sub(r"^(?:self|cls)\b(?:: (?:[A-Z]\b|Type\[A]))?(?:, /)?(?:, )?", "", text)
     text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b", "", text)
+    text = re.sub(r": Any\b", "", text)  # as in Python, a parameter without an annotation takes anything
     return text.replace("Watched", "Held")
 
 
@@ -105,8 +110,11 @@ def declarations() -> Dict[str, Tuple[str, Any]]:
 @functools.lru_cache(maxsize=None)
 def anchors(heading: str) -> Dict[str, str]:
     """The anchor of each operation that operations.md lists under this heading."""
-    text = OPERATIONS_PAGE.read_text(encoding="utf-8").split("\n## %s\n" % heading)[1]
-    return dict(re.findall(r"\[(\w+)]\((#\w+)\)", text.split("\nOperations: ")[1].split("\n\n")[0]))
+    text = OPERATIONS_PAGE.read_text(encoding="utf-8").split("\n## %s\n" % heading)[1].split("\n## ")[0]
+    if heading == FOR_TOOLS:  # these have no sections of their own
+        return dict.fromkeys(re.findall(r"`(\w+)`", text), "#used-by-holdfasts-tools")
+    shared = re.findall(r"\[(\w+)]\((#\w+)\)", text.partition("\nShared with other types: ")[2].split("\n\n")[0])
+    return {**dict(shared), **{name: "#" + kind + name for kind, name in re.findall(r"(?m)^### (\w+)\.(\w+)$", text)}}
 
 
 def declared(classes: Iterable[Class]) -> List[Tuple[str, Any]]:
@@ -144,14 +152,17 @@ def methods(classes: Iterable[Class]) -> Dict[str, Any]:
 
 
 def public(classes: Sequence[Class]) -> Dict[str, Member]:
-    found = {name: member(node, name) for name, node in methods(classes).items() if not name.startswith("_")}
+    nodes = {name: node for name, node in methods(classes).items() if not name.startswith("_")}
+    found = {name: member(node, name) for name, node in nodes.items()}
+    generated = [node for each in classes if each.__module__ == _operations.__name__ for node in source_of(each).body]
     for heading, declaration in declared(classes):
         links = {**anchors(FOR_TOOLS), **anchors(heading)}
         operations = {alias: each for each in declaration["operations"] for alias in each["python"]}
         operations.update((generate.identifier(each["name"]), each) for each in declaration["operations"])
         for name in found.keys() & operations.keys():
             found[name] = found[name]._replace(doc=addition(found[name].doc, operations[name]),
-                                               operation=OPERATIONS_PAGE.name + links[operations[name]["name"]])
+                                               operation=OPERATIONS_PAGE.name + links[operations[name]["name"]],
+                                               is_generated=nodes[name] in generated)
     return found
 
 
@@ -163,7 +174,8 @@ def table(heads: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
 
 def item(each: Member) -> str:
     name, parenthesis, parameters = each.call.partition("(")
-    rest = parenthesis + parameters + (each.result and (" -> " if parenthesis else ": ") + each.result)
+    result = "" if parenthesis and each.result == "None" else each.result
+    rest = parenthesis + parameters + (result and (" -> " if parenthesis else ": ") + result)
     head = "- [`%s`](%s)`%s`" % (name, each.operation, rest) if each.operation else "- `%s%s`" % (name, rest)
     return head + (each.doc and "<br>\n" + wrapped(each.doc, "  "))
 
@@ -171,6 +183,15 @@ def item(each: Member) -> str:
 def list_of(members: Iterable[Member]) -> Iterator[str]:
     if items := [item(each) for each in members]:
         yield "\n".join(items)
+
+
+def members_of(members: Sequence[Member]) -> Iterator[str]:
+    """A method that adds nothing to its operation is only a link to it."""
+    plain = [each for each in members if each.is_generated and not each.doc]
+    if plain:
+        yield wrapped("Operations: %s." % ", ".join("[`%s`](%s)" % (each.call.partition("(")[0], each.operation)
+                                                    for each in plain))
+    yield from list_of(each for each in members if each not in plain)
 
 
 def title(kind: Class) -> str:
@@ -197,7 +218,10 @@ def section(kind: Class) -> Iterator[str]:
     own = [each for each in ancestors(kind) if parent is None or not issubclass(parent, each)]
     yield "### " + title(kind)
     if not declared([kind]):
-        yield from map(wrapped, paragraphs(kind))
+        texts = list(paragraphs(kind))
+        if declared(own) and len(texts) == 1 and "`" not in texts[0]:  # it only sums up what "Details" links to
+            texts = []
+        yield from map(wrapped, texts)
     for heading, _ in declared(own):
         yield "Details: %s." % link(heading, OPERATIONS_PAGE.name)
     if parent not in (None, holdfast.Proxy, _operations.ObjectOperations):
@@ -206,18 +230,22 @@ def section(kind: Class) -> Iterator[str]:
         yield "Fields: %s." % fields(kind)
     constructor = [member(methods(own)["__init__"], title(kind))] if kind in CONSTRUCTED else []
     members = public(own)
+    if kind in ALIKE:
+        lock = public(ancestors(locks.Lock))
+        members = {name: each._replace(doc="As for %s." % link("Lock")) if each.doc.count(" ") > 5
+                   and name in lock and each.doc == lock[name].doc else each for name, each in members.items()}
     if kind in LIKE:
         shared = public(ancestors(LIKE[kind]))
         members = {name: each for name, each in members.items() if each != shared.get(name)}
         yield "It has the methods of %s%s" % (link(title(LIKE[kind])), ", with these differences:" if members else ".")
     of_tools = [members.pop(name) for name in anchors(FOR_TOOLS)] if kind is _operations.HostOperations else []
-    yield from list_of([*constructor, *members.values()])
+    yield from members_of([*constructor, *members.values()])
     if of_tools:
-        yield "Holdfast's commands and this package call the following operations for you:"
-        yield from list_of(of_tools)
+        yield "Holdfast's commands and this package call the following ones for you."
+        yield from members_of(of_tools)
     special = [name for name in methods(own) if name.startswith("__")
-               and name not in ("__init__", "__reduce__", "__get_pydantic_core_schema__")]
-    if special:
+               and name not in UNREMARKABLE]
+    if special and not declared(own):  # operations.md names those of the built-in types
         yield wrapped("Special methods: %s." % ", ".join("`%s`" % name for name in special))
 
 
@@ -229,7 +257,7 @@ def differences(kind: Class, for_asyncio: Class) -> Iterator[str]:
     changed = [each._replace(doc="") if name in usual and usual[name].doc == each.doc else each
                for name, each in awaited.items() if name not in usual or usual[name][:2] != each[:2]]
     lacking = ["`%s`" % name for name in usual if name not in other]
-    yield from list_of(changed)
+    yield from members_of(changed)
     if lacking:
         yield "Only for threads: %s." % ", ".join(lacking)
 

@@ -32,7 +32,8 @@ class ReferenceTest(unittest.TestCase):
             classes = (*kind.__mro__, reference.LIKE.get(kind, kind))
             sections = "".join(text for each in classes for text in re.findall(
                 r"(?ms)^### %s$(.*?)^#" % reference.title(each), PAGE))
-            listed = re.findall(r"(?m)^- \[?`(\w+)", sections)
+            operations = "".join(re.findall(r"(?ms)^Operations:.*?\n$", sections))
+            listed = re.findall(r"(?m)^- \[?`(\w+)", sections) + re.findall(r"`(\w+)`", operations)
             self.assertEqual({name for name in dir(kind) if not name.startswith("_")}, set(listed), kind)
 
     def test_only_keys_of_dicts_are_in_milliseconds(self) -> None:

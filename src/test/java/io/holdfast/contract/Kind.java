@@ -26,6 +26,12 @@ sealed interface Kind {
   /** As {@code docs/operations.md} writes it. */
   String text();
 
+  /** An argument or an entry of this kind. The page's notation says what is left out. */
+  default String textOf(String name) {
+    String text = name.endsWith("?") && this instanceof OrNull optional ? optional.kind().text() : text();
+    return text.equals("value") ? name : name + ": " + text;
+  }
+
   /** As {@code clients/types.json} has it: text, or an object with one entry. */
   Object json();
 
@@ -82,7 +88,7 @@ sealed interface Kind {
   record OrNull(Kind kind) implements Kind {
     @Override
     public String text() {
-      return kind.text() + " or null";
+      return kind.text().equals("value") ? "value" : kind.text() + " or null";
     }
 
     @Override
@@ -117,7 +123,7 @@ sealed interface Kind {
     }
 
     String definition() {
-      return entries.entrySet().stream().map(entry -> entry.getKey() + ": " + entry.getValue().text())
+      return entries.entrySet().stream().map(entry -> entry.getValue().textOf(entry.getKey()))
           .collect(Collectors.joining(", ", "{", "}"));
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code docs/operations.md}, written from the declarations. Each operation and each dict is described once.
- * {@code clients/python/reference.py} takes its links from the list of operations of each type.
+ * {@code clients/python/reference.py} takes its links from the headings and the shared operations of each type.
  */
 final class OperationsPage {
   private static final String INTRODUCTION = """
@@ -36,9 +36,9 @@ final class OperationsPage {
 
       ## Notation
 
-      `put(item: value, wait: wait = null) → null` takes two arguments, by position or by name. Arguments with a default
-      are optional. The result follows the arrow, in the [value form](bridge-protocol.md#values). Names that end in
-      `_ms` are in milliseconds.
+      `put(item, wait: wait = null)` takes two arguments, by position or by name. An argument without a type takes any
+      value, and one with a default is optional. A result other than null follows an arrow, in the
+      [value form](bridge-protocol.md#values). Names that end in `_ms` are in milliseconds.
 
       Names are the same in [every protocol](bridge-protocol.md#calls). Java proxies use camel case (`put_nowait` is
       `putNowait`), and [the Python reference](python-reference.md#proxies) gives the signatures of the Python client.
@@ -49,11 +49,12 @@ final class OperationsPage {
       | `integer` | a whole number of 64 or 32 bits |
       | `wait` | how long the call may wait, in milliseconds: null for ever, 0 not at all |
       | `iterable` | a list, tuple, set, dict (its keys), text (its characters) or bytes (its numbers) |
-      | a name such as `Grant` | a dict, defined or linked below the operation. A key with `?` may be missing |
+      | a name such as `Grant` | a dict, defined or linked below the operation. A key with `?` may be missing or null |
       | *reads* | the operation never changes the object |
       | *waits* | it may wait, without blocking other calls of the same client |
       | *grows* | it may make the object larger, and fails with `Unavailable` while the host is short of memory |
       | *Python:* | unmodified Python programs call it through these methods of Python's own type |
+      | *Python* | they call it by its own name |
 
       Besides the [errors](bridge-protocol.md#errors) in its description, any call can fail with `BadArguments`,
       `NoSuchObject`, `ObjectGone`, `Timeout`, `Cancelled`, `Unavailable` or `Unknown`. Python's names, such as
@@ -69,6 +70,7 @@ final class OperationsPage {
 
   /** The heading under which each description of an operation appears. */
   private final Map<String, String> operationHeadings = new HashMap<>();
+  private final Map<String, String> optionTables = new HashMap<>(); // the first type that has each table
   private final Map<Kind.Entries, String> dictHeadings = new HashMap<>();
 
   private OperationsPage() {
@@ -83,8 +85,8 @@ final class OperationsPage {
     TypeModel host = TypeModel.of(HostOperations.class);
     Map<String, String> sections = new HashMap<>();
     types.stream().sorted(Comparator.comparing(type -> !MAIN_TYPES.contains(type.name())))
-        .forEach(type -> sections.put(type.name(), heading(type.name(), type.model()) + options(type.options())
-            + operations(type.name(), type.model().operations())));
+        .forEach(type -> sections.put(type.name(), heading(type.name(), type.model()) + options(type.name(),
+            type.options()) + operations(type.name(), type.model().operations())));
     String index = types.stream().map(type -> indexLine(type.name(), type.model())).collect(Collectors.joining())
         + indexLine("every object", ObjectOperations.MODEL) + indexLine("the host", host);
     return INTRODUCTION.formatted(index.strip())
@@ -95,8 +97,10 @@ final class OperationsPage {
         + operations("host", host.operations().stream().filter(each -> !FOR_TOOLS.contains(each.name())).toList())
         + paragraph("## Used by Holdfast's tools")
         + paragraph("The [commands](commands.md) and the client libraries call these operations of the host for you. "
-            + "A program that calls them directly keeps working in later versions.")
-        + operations("host", FOR_TOOLS.stream().sorted().map(host::operation).toList())
+            + "A program that calls them directly keeps working in later versions. "
+            + "[types.json](../clients/types.json) has their arguments, results and descriptions.")
+        + paragraph(FOR_TOOLS.stream().sorted().map(name -> code(host.operation(name).name()))
+            .collect(Collectors.joining(", ", "Operations: ", ".")))
         + paragraph("<!-- written by OperationsPageTest from the declarations -->");
   }
 
@@ -109,21 +113,23 @@ final class OperationsPage {
     return paragraph("## " + title) + paragraph(model.doc());
   }
 
-  private static String options(List<ParameterModel> options) {
+  private String options(String type, List<ParameterModel> options) {
     if (options.isEmpty()) {
       return paragraph("No options.");
     }
     StringBuilder table = new StringBuilder("\n| option | takes | default | ")
         .append(link("changeable", "object.change_options")).append(" |\n|---|---|---|---|\n");
     for (ParameterModel option : options) {
-      table.append("| ").append(code(option.name())).append(" | ").append(cell(option.expects())).append(" | ")
+      String takes = option.expects().replaceAll("a whole number of (\\d+) bits", "a $1-bit integer");
+      table.append("| ").append(code(option.name())).append(" | ").append(cell(takes)).append(" | ")
           .append(option.absent() == null ? "required" : code(cell(ValueJson.toText(option.absent()))))
           .append(option.isChangeable() ? " | yes |\n" : " | no |\n");
     }
-    return table.toString();
+    String first = optionTables.putIfAbsent(table.toString(), type);
+    return first == null ? table.toString() : paragraph("Options: as for " + link(first, first) + ".");
   }
 
-  /** Links to all the operations, and describes those that no other section describes. */
+  /** Describes the operations that no other section describes, and links to the others. */
   private String operations(String type, Iterable<OperationModel> operations) {
     List<String> links = new ArrayList<>();
     StringBuilder described = new StringBuilder();
@@ -132,10 +138,11 @@ final class OperationsPage {
       String description = paragraph(code(signature(operation)) + marks(operation)) + paragraph(operation.doc());
       if (operationHeadings.putIfAbsent(description, heading) == null) {
         described.append(paragraph("### " + heading)).append(description).append(dicts(operation, heading));
+      } else {
+        links.add(link(operation.name(), operationHeadings.get(description)));
       }
-      links.add(link(operation.name(), operationHeadings.get(description)));
     }
-    return paragraph("Operations: " + String.join(", ", links) + ".") + described;
+    return (links.isEmpty() ? "" : paragraph("Shared with other types: " + String.join(", ", links) + ".")) + described;
   }
 
   /** Defines the dicts that this operation is the first to use, and links to the others. */
@@ -169,7 +176,9 @@ final class OperationsPage {
     if (operation.grows()) {
       marks.add("*grows*");
     }
-    if (!operation.python().isEmpty()) {
+    if (operation.python().equals(List.of(operation.name()))) {
+      marks.add("*Python*");
+    } else if (!operation.python().isEmpty()) {
       marks.add(operation.python().stream().map(OperationsPage::code)
           .collect(Collectors.joining(" ", "*Python:* ", "")));
     }
@@ -177,11 +186,17 @@ final class OperationsPage {
   }
 
   private static String signature(OperationModel operation) {
+    String result = Kind.ofResult(operation).text();
     return operation.parameters().stream()
-        .map(parameter -> parameter.name() + ": " + Kind.of(parameter.type()).text()
-            + (parameter.absent() == null ? "" : " = " + ValueJson.toText(parameter.absent())))
-        .collect(Collectors.joining(", ", operation.name() + "(", ") → "))
-        + Kind.ofResult(operation).text();
+        .map(OperationsPage::argument)
+        .collect(Collectors.joining(", ", operation.name() + "(", ")"))
+        + (result.equals("null") ? "" : " → " + result);
+  }
+
+  private static String argument(ParameterModel parameter) {
+    String text = Kind.of(parameter.type()).textOf(parameter.name());
+    return parameter.absent() == null ? text
+        : (text + " = " + ValueJson.toText(parameter.absent())).replace(" or null = null", " = null");
   }
 
   /** Breaks long lines, but never before a character that could start a list or a quotation. */
