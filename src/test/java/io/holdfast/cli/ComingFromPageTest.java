@@ -30,7 +30,6 @@ class ComingFromPageTest {
   private static final Pattern CALL = Pattern.compile("`((?:vertx|objects|dict|SharedVerticle)\\.\\w+\\([^`]*)`");
   /** The reader's existing program, with places for the page's classes, examples and calls. */
   private static final String PROGRAM = """
-      import io.holdfast.actor.*;
       import io.holdfast.client.*;
       import io.holdfast.host.*;
       import io.holdfast.model.*;
@@ -42,9 +41,9 @@ class ComingFromPageTest {
       import java.util.*;
       import java.util.function.Consumer;
 
-      %s
-
       public class Ported {
+        %s
+
         public interface Bidder extends Remote {
           void outbid(long price) throws RemoteException;
         }
@@ -105,10 +104,11 @@ class ComingFromPageTest {
     assertThat(calls).hasSizeGreaterThan(15);
     assertThat(outputs).hasSize(3);
     var code = blocks(PAGE).stream()
-        .collect(Collectors.partitioningBy(block -> block.startsWith("@"), Collectors.joining("\n")));
+        .collect(Collectors.partitioningBy(block -> block.startsWith("public"), Collectors.joining("\n")));
     String examples = code.get(false).replace("System.out.println", "out.accept")
         .replace("System.out::println", "out::accept");
-    SourceCode.compile(classes, "Ported", PROGRAM.formatted(code.get(true), examples, String.join(";\n", calls)));
+    String nested = code.get(true).replace("public class", "public static class");
+    SourceCode.compile(classes, "Ported", PROGRAM.formatted(nested, examples, String.join(";\n", calls)));
 
     await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
     BlockingQueue<String> printed = new LinkedBlockingQueue<>();

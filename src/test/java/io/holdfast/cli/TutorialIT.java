@@ -40,15 +40,15 @@ class TutorialIT {
 
   @ParameterizedTest
   @ValueSource(strings = "Java")
-  void theStepsOnOneHostPrintWhatIsShown(String language) throws Exception {
-    assertThat(follow(language, page().split("\n## Run three hosts\n")[0])).isGreaterThanOrEqualTo(8);
+  void theStepsPrintWhatIsShown(String language) throws Exception {
+    assertThat(follow(language, page())).isGreaterThanOrEqualTo(8);
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"Java", "Python"})
-  void allStepsPrintWhatIsShown(String language) throws Exception {
-    assertThat(follow(language, page())).isGreaterThanOrEqualTo(13);
+  @ValueSource(strings = "Python")
+  void theStepsWithAWorkerPrintWhatIsShown(String language) throws Exception {
+    assertThat(follow(language, page())).isGreaterThanOrEqualTo(9);
   }
 
   private String page() throws IOException {

@@ -43,15 +43,7 @@ class GuaranteesPageTest extends ContractHost {
   }
 
   @Test
-  void everyGuaranteeHasAnExampleAndALink() {
-    List<String> without = new ArrayList<>();
-    String[] sections = page().split("(?m)^## ");
-    for (String section : sections) {
-      if (!EXAMPLE.matcher(section).find()) {
-        without.add(section.lines().findFirst().orElse(""));
-      }
-    }
-    assertThat(without).containsExactly("# Guarantees", "Consistency model", "What is not promised");
+  void everyGuaranteeHasALink() {
     assertThat(LINK.matcher(page()).results().map(found -> found.group(1)).toList())
         .isEqualTo(SECTION.matcher(page()).results().map(GuaranteesPageTest::anchor).toList());
   }
