@@ -49,7 +49,13 @@ public final class Metrics {
   }
 
   CallMeter meter(ObjectType type) {
-    return types.computeIfAbsent(type.name(), name -> new TypeMeter(registry, type));
+    return types.computeIfAbsent(type.name(), name -> new TypeMeter(registry, name)).with(type.model());
+  }
+
+  /** See {@link TypeMeter#callsOfClass}. */
+  long callsOfClass(String type) {
+    TypeMeter meter = types.get(type);
+    return meter == null ? 0 : meter.callsOfClass();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.plain.PerKeyClass;
+import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.actor.store.StateNumbers;
@@ -31,6 +32,11 @@ public final class ActorExtension implements Extension {
   @Override
   public Optional<ObjectType> storedType() {
     return Optional.of(StoredActor.type());
+  }
+
+  @Override
+  public boolean hasOperation(String name) {
+    return StateEdit.operation(name) != null;
   }
 
   @Override

@@ -32,6 +32,7 @@ import io.holdfast.model.call.Author;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.ObjectType;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.CallMeter;
@@ -81,12 +82,11 @@ public final class LoadedActor implements ActorSite {
     table = cell.shard.table;
     loop = cell.shard.loop;
     key = ActorNames.key(cell.name);
-    meter = actorClass == null ? CallMeter.NONE : table.host.meter(actorClass.type());
+    ObjectType type = actorClass == null ? FactObject.STORED : table.classes.typeOf(actorClass);
+    meter = actorClass == null ? CallMeter.NONE : table.host.meter(type);
     code = actorClass == null ? null : actorClass.codeFor(this);
     object.keepsEntriesIn(table.file.entries(), cell.incarnation);
-    runtime = new ObjectRuntime(cell.name, cell.incarnation,
-        actorClass == null ? FactObject.STORED : table.classes.typeOf(actorClass),
-        FactObject.NO_OPTIONS, object, this);
+    runtime = new ObjectRuntime(cell.name, cell.incarnation, type, FactObject.NO_OPTIONS, object, this);
     Captured packed = cell.idle();
     if (packed != null) {
       StoredActor.unpack(packed, runtime);

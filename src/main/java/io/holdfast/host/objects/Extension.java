@@ -57,6 +57,11 @@ public interface Extension {
     return Optional.empty();
   }
 
+  /** Whether all its objects have this operation, whatever their classes. */
+  default boolean hasOperation(String name) {
+    return false;
+  }
+
   /** Returns an empty table for the records of one log. For the predicate, see {@link SessionLedger#mayRepeat}. */
   default ReplayedTable newTable(Journal journal, BiPredicate<String, Long> mayRepeat, Supplier<PartitionLayout> layout,
       Map<QuotaAccount, Predicate<String>> quotas) {

@@ -99,6 +99,7 @@ public final class RecipeObjects implements Recipes.Runner {
   @Override
   public Future<Void> deployed(Deployed recipe) {
     String name = recipe.recipe.name();
+    objects.services().meters().apply(recipe.type); // the type of the object itself has no methods
     if (!isOpen) {
       return Future.succeededFuture();
     } else if (!canRun()) {

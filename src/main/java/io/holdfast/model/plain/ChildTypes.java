@@ -23,6 +23,11 @@ public final class ChildTypes {
     return parent.isRemote(declared);
   }
 
+  /** Whether a child that was returned so far has this operation. */
+  public boolean haveOperation(String name) {
+    return models.values().stream().anyMatch(model -> model.find(name) != null);
+  }
+
   /** Its name begins with that of the parent, so that no client takes a user's {@code Queue} for the built-in type. */
   public TypeModel modelOf(JavaType declared) {
     Class<?> type = declared.getRawClass();

@@ -17,6 +17,8 @@ public final class ReferenceNames {
   public static final String LISTENERS = "$listeners";
   /** The host's {@code find}, as an operation of a child. */
   public static final String FIND = "$find";
+  /** The operation with which the host has an object remove the listeners that have ended. */
+  public static final String SWEEP = "$sweep";
   /** No other name has this character. A child is {@code PARENT*ID}, and its parent knows it as {@code ID*METHOD}. */
   private static final char SEPARATOR = '*';
   /** Anything shorter is a mistyped name, and gets the error for that. */

@@ -1,6 +1,7 @@
 package io.holdfast.object.reference;
 
 import io.holdfast.model.Arguments;
+import io.holdfast.model.reference.ReferenceNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Decides when ended listeners are removed from an instance. On the object's context, except for {@link #sweep}. */
 final class EndedListeners {
   /** The search is a call, so that it has the turn and the thread of the methods, and its result is stored. */
-  static final String OPERATION = "$sweep";
+  static final String OPERATION = ReferenceNames.SWEEP;
   private static final Logger log = LoggerFactory.getLogger(EndedListeners.class);
   private static final long LEAST_PAUSE_MS = 50;
   private static final long RETRY_MS = 2_000;
