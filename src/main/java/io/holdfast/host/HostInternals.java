@@ -8,6 +8,7 @@ import io.holdfast.host.cluster.Role;
 import io.holdfast.host.link.StopTime;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.monitor.HostCertificates;
+import io.holdfast.host.monitor.ObjectSummaries;
 import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.StandingObjects;
@@ -22,6 +23,7 @@ import io.holdfast.model.plain.FrameworkProxy;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.ObjectSummary;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
@@ -167,6 +169,12 @@ abstract sealed class HostInternals permits Host {
     return parts.objects.all().tailMap(prefix, true).entrySet().stream()
         .takeWhile(one -> one.getKey().startsWith(prefix))
         .filter(one -> !Names.isAnonymous(one.getKey()) && one.getValue().shown() != null).map(Map.Entry::getKey);
+  }
+
+  /** See {@link ObjectSummaries#of}. */
+  @ApiStatus.Internal
+  public Future<List<ObjectSummary>> summaries(List<String> names) {
+    return parts.summaries.of(names);
   }
 
   /** The types of which objects can be made here, by name. */

@@ -14,6 +14,7 @@ import io.holdfast.host.monitor.HostCertificates;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.monitor.JournalMeter;
 import io.holdfast.host.monitor.LargestObjects;
+import io.holdfast.host.monitor.ObjectSummaries;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.Extension;
 import io.holdfast.host.objects.KnownTypes;
@@ -108,6 +109,7 @@ final class HostParts implements LocalParts {
   private StandIns standIns;
   private BackupReports archives;
   private LostObjects lostObjects;
+  ObjectSummaries summaries;
 
   HostParts(Host host, Vertx vertx, HostOptions options, KnownTypes types, Platform platform) {
     this.vertx = vertx;
@@ -203,9 +205,12 @@ final class HostParts implements LocalParts {
     certificates = new HostCertificates(vertx, clock);
     metrics.certificates(certificates);
     rates = new CallRates(metrics::calls, metrics::failures);
+    lostObjects = new LostObjects(objects.services().inUse().losses(), clock, metrics::lostWith);
+    summaries = new ObjectSummaries(vertx, clock, directory, objects, extension, metrics::callsOfClass);
     overview = new HostOverview(vertx, clock, options, directory, objects, extension, pauses, sessions, ledgers.own(),
         rates, () -> host.notReady().orElse(null), partitions::health,
-        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
+        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates,
+        lostObjects);
   }
 
   /** The host's own operations, and the way of each call to them or to its object. */
@@ -227,7 +232,6 @@ final class HostParts implements LocalParts {
 
   /** What becomes of the objects in memory when their node leaves. */
   private void prepareMoves() {
-    lostObjects = new LostObjects(objects.services().inUse().losses(), clock, metrics::lostWith);
     moves = directory instanceof ClusterDirectory cluster
         ? new Moves(objects, types, ledgers, cluster, cluster.moveRoutes(), clock, stopTime, ofVerticles::replaced)
         : null;

@@ -15,6 +15,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.RecordShape;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.call.ActorNames;
@@ -22,12 +23,16 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.overview.ObjectSummary;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameJson;
+import io.vertx.core.Context;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -48,6 +53,7 @@ final class Calls {
   private static final String IGNORED = "299 holdfast \"a part of the query was ignored; send arguments as the body\"";
   private static final String TIMEOUT = "timeout";
   private static final String OVERLOAD = "overload";
+  private static final RecordShape SUMMARY = new RecordShape(ObjectSummary.class);
 
   private final Host host;
   private final HttpOptions options;
@@ -214,6 +220,26 @@ final class Calls {
           "may_describe", known.mayCall(name, type, CommonNames.DESCRIBE, true),
           "operations", List.copyOf(operations.values())));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
+  }
+
+  /** {@code POST api/summaries}. The names are in the body, because a page of them may not fit into an address. */
+  void summarize(RoutingContext request) {
+    SignedIn known = request.get(HttpEntrance.SIGNED_IN);
+    Arguments given = arguments(Requests.body(request));
+    if (given.size() != 1 || !"names".equals(given.name(0)) || !(given.value(0) instanceof ListValue names)
+        || !names.items().stream().allMatch(StringValue.class::isInstance)) {
+      throw new BadArguments("the body must be {\"names\": [...]}, with the names of objects");
+    }
+    Context own = request.vertx().getOrCreateContext();
+    host.summaries(names.items().stream().map(ValueParts::text).toList()).map(all -> all.stream()
+        .filter(one -> known.mayCall(one.name(), one.type(), CommonNames.DESCRIBE, true))
+        .map(SUMMARY::toValue).toList()).onComplete(done -> own.runOnContext(back -> {
+          if (done.succeeded()) {
+            HttpAnswers.json(request, 200, DictValue.of("summaries", done.result()));
+          } else {
+            request.fail(done.cause());
+          }
+        }));
   }
 
   /** Only a user who may call an operation of an actor gets what its schema says. */

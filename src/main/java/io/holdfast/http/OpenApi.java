@@ -68,6 +68,7 @@ final class OpenApi {
     page.read("/api/overview", "overview");
     page.read("/api/clients", "clients");
     page.read("/api/objects", "list");
+    page.summaries();
     page.read("/api/states", "actor_states");
     page.read("/api/states/{actor}/entries", "actor_entries");
     page.state("/api/states/{name}", "application/json", "The last committed state of an actor.");
@@ -105,6 +106,15 @@ final class OpenApi {
         .put("required", parameter.absent() == null).put("schema", schema(parameter, type))));
     paths.put(path, new JsonObject().put("get", new JsonObject().put("summary", operation.doc())
         .put("parameters", parameters).put("responses", responses(schema(resultType(operation))))));
+  }
+
+  private void summaries() {
+    JsonObject names = JsonObject.of("type", "object", "properties",
+        JsonObject.of("names", JsonObject.of("type", "array", "items", text())));
+    paths.put("/api/summaries", JsonObject.of("post", JsonObject.of(
+        "summary", "The kind, nodes, size and number of calls of these objects.",
+        "requestBody", JsonObject.of("content", JsonObject.of("application/json", JsonObject.of("schema", names))),
+        "responses", responses(JsonObject.of("type", "object")))));
   }
 
   private void state(String path, String format, String summary) {

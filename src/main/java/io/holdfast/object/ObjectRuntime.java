@@ -94,6 +94,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private final Expiry expiry;
   private final boolean tracksUse; // only anonymous objects are dropped when idle
   private long lastCallMs;
+  private long ownCalls; // not volatile, which every call would pay for
   public int placeInUse = NOT_IN_USE; // among the objects in use of its event loop
   private volatile boolean closed; // ended for good, as a broken object is not until it is dropped
 
@@ -306,21 +307,26 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Null for {@link #RECEIVED}. */
   private OperationModel operationOf(Call call) {
     if (call instanceof JoinCall) {
-      expiry.used();
+      used();
       return JoinCall.MODEL;
     }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
-      expiry.used();
+      used();
       return live.type.model().overloadOf(own, call.arguments());
     } else if (call.operation().equals(BATCH) || ReferenceNames.childCalledBy(call.operation()) != null) {
-      expiry.used();
+      used();
     }
     CommonNames.requireUnmistaken(live.type.model(), call.data());
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
     common = common == null && object instanceof UserObject<?> user ? user.ofHost(call) : common;
     return common != null || call.operation().equals(RECEIVED) ? common
         : live.type.model().operation(call.operation()); // which throws
+  }
+
+  private void used() {
+    ownCalls++;
+    expiry.used();
   }
 
   /** Whether objects of every type have the operation. */
@@ -603,6 +609,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Whether it is an instance of a plain class. */
   public boolean isOfPlainClass() {
     return object instanceof PlainObject<?>;
+  }
+
+  /** How often its methods, or those of its children, were called here. Another thread may get an earlier number. */
+  public long ownCalls() {
+    return ownCalls;
+  }
+
+  long itemCount() {
+    return live.itemCount();
   }
 
   /** The number of its last fact. */

@@ -379,6 +379,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     return ask(() -> runtime.ask(runtime::eraseRemoved).compose(begun -> begun));
   }
 
+  /** See {@link SharedObject#itemCount}. Callable from any thread. */
+  public Future<Long> itemCount() {
+    return ask(() -> Future.succeededFuture(runtime.itemCount()));
+  }
+
   /** About how many bytes of heap its items take, up to so many. Callable from any thread. */
   public Future<Long> heapBytes(long enough) {
     return ask(() -> Future.succeededFuture(runtime.heapBytes(enough)));

@@ -39,6 +39,7 @@ public enum Finding {
   BACKUP_EXPIRY(Age.NONE, "Backup", BackupStatus.OF_EXPIRY, Reason.DEAD_LETTERS),
   NO_USERS(Age.NONE, "Host", "Host [^ ]* does not check users", Reason.DEAD_LETTERS),
   OTHER_CLUSTER(Age.NONE, "Host", "Host [^ ]* has met another cluster", Reason.DEAD_LETTERS),
+  NODE_LEFT(Age.AGO, "Cluster", "Node [^ ]* has left the cluster", Reason.DEAD_LETTERS),
   CERTIFICATE(Age.NONE, "Host", "Certificate of ", Reason.DEAD_LETTERS),
   OLD_EXCEPTION(Age.AGO, "Actors", "Repeats of ", Reason.DEAD_LETTERS),
   ACTORS_FAILED(Age.AGO, "Actors", "", Reason.DEAD_LETTERS),

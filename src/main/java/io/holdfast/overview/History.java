@@ -123,10 +123,10 @@ public final class History {
 
   private void compare(long nowMs, List<Stuck> stuckNow) {
     Map<String, Stuck> now = new HashMap<>();
-    stuckNow.forEach(one -> now.put(one.reason() + " " + one.objects(), one));
+    stuckNow.forEach(one -> now.put(one.reason() + " " + (isOfNode(one) ? news(one) : one.objects()), one));
     now.forEach((what, one) -> {
       if (!stuck.containsKey(what)) {
-        happened(nowMs, one.sentence());
+        happened(nowMs, news(one));
       }
     });
     stuck.forEach((what, one) -> {
@@ -135,6 +135,15 @@ public final class History {
       }
     });
     stuck = now;
+  }
+
+  private static boolean isOfNode(Stuck one) {
+    return Finding.of(one) == Finding.NODE_LEFT;
+  }
+
+  /** The rest of a lost node's finding is long, and only its leader knows all of it. */
+  private static String news(Stuck one) {
+    return isOfNode(one) ? one.text().substring(0, one.text().indexOf(". ") + 1) : one.sentence();
   }
 
   private static String endOf(Stuck over) {

@@ -1,7 +1,9 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.marks.AbsentIfEmpty;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -14,11 +16,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param largest the objects that may not grow because they fill its heap, and problems of its disk and settings
  * @param actorWaits which operations wait for its actors; hosts before version 0.5 tell none
  * @param backups what it has heard of each archive; likewise
+ * @param lostNodes those that it has seen leave with objects or a vote; hosts before version 0.9 tell none
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
     List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
-    List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits, List<BackupStatus> backups) {
+    List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits, List<BackupStatus> backups,
+    @AbsentIfEmpty Optional<List<LostNode>> lostNodes) {
 
   /** Hosts of version 0.2 tell no actors, problems, losses or largest objects. */
   public NodeView {
@@ -34,7 +38,7 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
     this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of(), List.of(),
-        List.of(), List.of());
+        List.of(), List.of(), Optional.empty());
   }
 
   /**
@@ -54,6 +58,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       left -= 1 + who.holders().size() + who.waiting().size();
     }
     return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses, largest,
-        actorWaits.stream().limit(most).toList(), backups);
+        actorWaits.stream().limit(most).toList(), backups, lostNodes);
   }
 }

@@ -44,6 +44,8 @@ public final class OverviewBuilder {
     this.thresholds = thresholds;
     objects = views.stream().flatMap(view -> view.objects().stream()).toList();
     clients = clients(views);
+    LostNode.findings(views.stream().flatMap(view -> view.lostNodes().orElse(List.of()).stream()))
+        .forEach(stuck::add);
     for (NodeView view : views) {
       if (!view.node().ready()) {
         stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), "Host " + (view.node().address().isEmpty()
@@ -58,8 +60,11 @@ public final class OverviewBuilder {
         .filter(wait -> wait.waitedMs() >= thresholds.deadlockMs())));
     losses = views.stream().flatMap(view -> view.losses().stream()).sorted(Comparator.comparingLong(Loss::agoMs))
         .toList();
-    losses.stream().filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).forEach(loss -> stuck.add(
-        new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
+    views.stream().flatMap(view -> view.losses().stream() // a leader of version 0.8 tells only the single objects
+        .filter(loss -> !loss.what().equals(LostNode.WHAT) || view.lostNodes().isEmpty()))
+        .filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).sorted(Comparator.comparingLong(Loss::agoMs))
+        .forEach(loss -> stuck.add(
+            new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // a host that was away has an old report
     backups = List.copyOf(views.stream().flatMap(view -> view.backups().stream())
         .collect(Collectors.toMap(BackupStatus::archive, backup -> backup,

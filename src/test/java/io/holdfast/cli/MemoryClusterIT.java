@@ -6,17 +6,20 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.client.worker.Workers;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.http.Program;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
+import io.holdfast.overview.Overview;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +50,7 @@ class MemoryClusterIT {
   private final Vertx vertx = Vertx.vertx();
   private final List<String> members = new ArrayList<>();
   private final List<String> bridges = new ArrayList<>();
+  private final List<String> dashboards = new ArrayList<>();
   @TempDir
   private Path directory;
 
@@ -123,13 +127,26 @@ class MemoryClusterIT {
     for (int page = 0; page < 30; page++) {
       await(first.dict("pages", Integer.class, String.class).set(page, text(page)));
     }
-    serve(1);
+    SharedObjects second = serve(1);
+    await(second.counter("visits").add(1));
+    for (SharedObjects each : List.of(first, second)) {
+      assertThat(await(each.host().overview()).nodes()).hasSize(2).allMatch(Overview.Node::ready);
+    }
+    assertThat(summaries(1, "hits", "visits")).contains("visits").doesNotContain("hits");
     hosts.get(0).terminate().ended();
+    assertThat(summaries(1, "hits")).contains("from " + members.get(0) + ", which handed it over");
     SharedObjects last = serve(0, released);
     hosts.get(1).terminate().ended();
 
     assertThat(await(last.call("hits", "get"))).isEqualTo(Value.of(1));
     assertThat(await(last.call("pages", "length"))).isEqualTo(Value.of(30));
+  }
+
+  private String summaries(int host, String... names) {
+    try (Program program = new Program(vertx, Integer.parseInt(dashboards.get(host).split(":")[1]))) {
+      program.with("Cookie", program.prove(KEY, new JsonObject()).headers().get("set-cookie").split(";")[0]);
+      return program.post("/api/summaries", JsonObject.of("names", List.of(names)).encode()).body().toString();
+    }
   }
 
   private static String text(int page) {
@@ -145,7 +162,9 @@ class MemoryClusterIT {
         .replaceAll("<port .*</port>", "<port auto-increment=\"false\">" + members.get(node).split(":")[1] + "</port>")
         .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", members) + "</member>"));
     List<String> command = HostJvm.commandFrom(classPath, "-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
-    command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--cluster", file.toString()));
+    dashboards.add(ClusterOfHosts.freeAddress());
+    command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--cluster", file.toString(), "--http",
+        dashboards.get(dashboards.size() - 1)));
     TestHost.avoidDefaultPorts(command);
     CommandRun host = CommandRun.program(directory, ENVIRONMENT, command);
     hosts.add(host);

@@ -50,6 +50,8 @@ public final class FindingSamples {
           stuck(Reason.REFUSES_WRITES, "Partitions 0-3 have no quorum"));
       case REFUSES_WRITES -> Stream.of(stuck(Reason.REFUSES_WRITES, "Host n refuses calls that write: it is full"));
       case OTHER_CLUSTER -> Stream.of(stuck(Reason.DEAD_LETTERS, "Host 10.0.0.3:7880 has met another cluster"));
+      case NODE_LEFT -> LostNode.findings(Stream.of(new LostNode("10.0.0.3:7880", 0, List.of("book"), 1, false,
+          LostNode.Vote.NOT_MISSED)));
       case NO_USERS -> Stream.of(stuck(Reason.DEAD_LETTERS, "Host 10.0.0.3:7880 does not check users"));
       case CERTIFICATE -> Stream.of(stuck(Reason.DEAD_LETTERS, "Certificate of host db-1: CN=db expires in 12 d."));
       case NO_CLASS -> Stream.of(stuck(Reason.REFUSES_WRITES, "The 2 actors of the type stock are unavailable"));

@@ -2,9 +2,9 @@ package io.holdfast.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.overview.Overview.Node;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.object.Replay;
+import io.holdfast.overview.Overview.Node;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;
@@ -77,7 +77,7 @@ class StuckFinderTest {
     return new OverviewBuilder(Stream.of(waits).map(wait -> new NodeView(new Node(wait, "", true, 0, 0, true, ""), 0, 0,
         List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
         List.of(new ActorWait(wait.substring(0, 2), wait.substring(3), wait.substring(3, 4), "run", waitedMs)),
-        List.of())
+        List.of(), Optional.empty())
         .shortened(10)).toList(), new Thresholds(5_000, 60_000)).stuck();
   }
 

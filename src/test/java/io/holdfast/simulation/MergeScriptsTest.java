@@ -186,7 +186,8 @@ class MergeScriptsTest {
       String address = "machine-" + killed + ":7880";
       SimulatedHost leader = scene.settle();
       assertThat(scene.logged("'prices'")).singleElement().asString().contains(address);
-      assertThat(scene.world.await("the overview", scene.host(2).ask(Host::overview)).losses()).singleElement()
+      assertThat(scene.world.await("the overview", scene.host(2).ask(Host::overview)).losses())
+          .filteredOn(loss -> !loss.object().endsWith("/*")).singleElement()
           .satisfies(loss -> assertThat(loss.object() + loss.text()).contains("prices", address));
       SimpleMeterRegistry meters = new SimpleMeterRegistry();
       leader.host().metrics().bindTo(meters);

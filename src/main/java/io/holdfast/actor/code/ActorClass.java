@@ -71,6 +71,11 @@ public interface ActorClass {
     return false;
   }
 
+  /** Whether it is a plain class with an object for each key. */
+  default boolean isPerKey() {
+    return false;
+  }
+
   default String name() {
     return type().name();
   }

@@ -262,6 +262,12 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
   }
 
   @Override
+  public boolean isPerKey(String type) {
+    ActorClass found = find(type);
+    return found != null && found.isPerKey();
+  }
+
+  @Override
   public List<TypeModel> models() {
     return byType.values().stream().map(one -> one.type().model()).sorted(Comparator.comparing(TypeModel::name))
         .toList();

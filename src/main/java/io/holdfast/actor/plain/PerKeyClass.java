@@ -113,6 +113,11 @@ public final class PerKeyClass implements ActorClass {
   }
 
   @Override
+  public boolean isPerKey() {
+    return true;
+  }
+
+  @Override
   public ActorRules rules() {
     return rules;
   }

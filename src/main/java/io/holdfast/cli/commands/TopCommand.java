@@ -15,6 +15,7 @@ import io.holdfast.overview.Column;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.Loss;
+import io.holdfast.overview.LostNode;
 import io.holdfast.overview.Namesakes;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Event;
@@ -30,8 +31,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.PrintStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
@@ -94,7 +97,7 @@ public final class TopCommand implements CliCommand {
     });
   }
 
-  private static void print(PrintStream out, Overview overview) {
+  static void print(PrintStream out, Overview overview) {
     out.println(counted(overview.nodes().size(), "host") + "  " + counted(overview.clientsTotal(), "client") + "  "
         + decimal(overview.rates().calls()) + " calls/s  " + decimal(overview.rates().failures()) + " failures/s  "
         + overview.rates().waiting() + " waiting");
@@ -129,10 +132,7 @@ public final class TopCommand implements CliCommand {
       }
       queues.print(out);
     }
-    if (!overview.losses().isEmpty()) {
-      out.println();
-      printLosses(out, overview);
-    }
+    printLosses(out, overview);
     if (!overview.actors().isEmpty()) {
       out.println();
       printActors(out, overview);
@@ -140,17 +140,33 @@ public final class TopCommand implements CliCommand {
   }
 
   private static void printLosses(PrintStream out, Overview overview) {
+    Map<Boolean, List<Loss>> withNode = overview.losses().stream()
+        .collect(Collectors.partitioningBy(loss -> loss.what().equals(LostNode.WHAT)));
+    if (!withNode.get(false).isEmpty()) {
+      out.println();
+      printOfObjects(out, withNode.get(false), overview.stuck());
+    }
+    // The objects of one node have the same cause. It is shown when the node's finding is over.
+    withNode.get(true).stream().filter(loss -> overview.stuck().stream().noneMatch(one -> tells(one, loss)))
+        .collect(Collectors.groupingBy(Loss::latest, LinkedHashMap::new, Collectors.toList()))
+        .forEach((cause, all) -> out.println(System.lineSeparator() + TextTable.plain("Lost "
+            + Ages.text(all.get(0).agoMs()) + " ago: " + all.stream().map(Loss::object).sorted()
+                .collect(Collectors.joining(", ")) + ". " + cause)));
+  }
+
+  private static void printOfObjects(PrintStream out, List<Loss> all, List<Stuck> stuck) {
     TextTable losses = new TextTable(Column.OBJECT, "TYPE", Column.WHAT, Column.COUNT, "LAST");
-    overview.losses().forEach(loss -> losses.add(InUse.label(loss.object()), loss.type(),
+    all.forEach(loss -> losses.add(InUse.label(loss.object()), loss.type(),
         loss.outcome().name().toLowerCase(Locale.ROOT) + " " + loss.what(), loss.count(),
         Ages.text(loss.agoMs()) + " ago"));
     losses.print(out);
-    overview.losses().stream().filter(loss -> overview.stuck().stream().noneMatch(one -> tells(one, loss)))
+    all.stream().filter(loss -> stuck.stream().noneMatch(one -> tells(one, loss)))
         .forEach(loss -> out.println(TextTable.plain(InUse.label(loss.object()) + ": " + loss.text())));
   }
 
   private static boolean tells(Stuck stuck, Loss loss) {
-    return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text());
+    return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text())
+        || LostNode.tells(stuck, loss);
   }
 
   private static void printActors(PrintStream out, Overview overview) {

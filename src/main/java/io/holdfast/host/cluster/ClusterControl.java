@@ -11,7 +11,9 @@ import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.HostOperations.PartitionCopy;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
+import io.holdfast.overview.LostNode;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.wire.PeerFeature;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -52,6 +55,7 @@ public final class ClusterControl {
   private final ClassCheck classes;
   private final Scheduler clock;
   private final Map<Integer, Long> stoppedSinceMs = new HashMap<>(); // when this node first saw it; guarded by this
+  private final Map<String, Long> lostAtMs = new ConcurrentHashMap<>(); // by the ids of hosts that may vote
 
   ClusterControl(PartitionCore first, PartitionCore.Node node, Division division, Balancer balancer) {
     this.first = first;
@@ -178,6 +182,36 @@ public final class ClusterControl {
     return lacksQuorum || forMs >= ELECTION_MS
         ? Optional.of(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), survival(all).stopped(), forMs, 0))
         : Optional.empty();
+  }
+
+  /** A voter that stops in order is not lost: a rolling restart must raise no alarm. */
+  void left(String node, Peer said) {
+    if (said.canVote() && said.stop() == StopStage.NONE && !peers.hasStopped(node)) {
+      lostAtMs.put(said.voter(), clock.nowMs());
+    } else {
+      lostAtMs.remove(said.voter());
+    }
+  }
+
+  /** The voters that have vanished, and were neither started again nor removed. */
+  public List<LostNode> lostVoters() {
+    Map<String, Long> known = Map.copyOf(lostAtMs);
+    if (known.isEmpty()) {
+      return List.of();
+    }
+    ClusterStatus status = statusOfVotes();
+    List<ClusterHost> lost = status.hosts().stream()
+        .filter(host -> host.voter() && !host.present() && known.containsKey(host.id())).toList();
+    known.forEach((id, atMs) -> {
+      if (lost.stream().noneMatch(host -> host.id().equals(id))) {
+        lostAtMs.remove(id, atMs);
+      }
+    });
+    boolean hasQuorum = isDivided() ? partitions().stream().allMatch(one -> one.spare() >= 0)
+        : present(status.hosts()) >= quorum(voters(status.hosts()));
+    return lost.stream().map(host -> new LostNode(host.address().isEmpty() ? host.id() : host.address(),
+        clock.nowMs() - known.get(host.id()), List.of(), 0, true,
+        hasQuorum ? LostNode.Vote.MISSED : LostNode.Vote.NEEDED)).toList();
   }
 
   public boolean isDivided() {

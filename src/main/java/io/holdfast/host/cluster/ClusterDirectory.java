@@ -25,6 +25,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.overview.Overview;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -107,12 +108,12 @@ public final class ClusterDirectory implements Directory {
         local.lostObjects().met(other, said.address());
         layouts.met(other, said);
         cores.all().forEach(core -> core.met(other, said, isNew));
-        memory.look();
+        lookAtMemory();
       }
 
       @Override
       public void left(String other, Peer said) {
-        ClusterDirectory.this.left(other, said.address());
+        ClusterDirectory.this.left(other, said);
       }
     }, this::cores);
     layouts = new Layouts(link, peers, type -> local.extension().classes().model(type) != null, this::adopt);
@@ -324,8 +325,12 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
     division.look();
     balancer.look();
-    memory.look();
+    lookAtMemory();
     peers.look(); // last: while it greets a member without Holdfast, the others would wait for the answer
+  }
+
+  private void lookAtMemory() {
+    memory.look(cores.all().stream().filter(PartitionCore::leads).map(core -> core.index).toList());
   }
 
   /** A cluster begins with its log, or without one at its oldest host. */
@@ -334,13 +339,15 @@ public final class ClusterDirectory implements Directory {
       return;
     } else if (log == null) {
       oldest.look(local.partitions().first());
-      memory.reportLosses();
     } else {
       founding.look();
     }
+    memory.reportLosses();
   }
 
-  private void left(String node, String address) {
+  private void left(String node, Peer said) {
+    String address = said.address();
+    Set<String> types = memory.wasLeader(node) ? local.extension().classes().deployed().keySet() : Set.of();
     Set<String> lost = new TreeSet<>();
     Set<String> named = memory.namedBy(node);
     boolean mayHaveHadObjects = layout().isDivided(); // only the leader of each partition knows
@@ -356,10 +363,11 @@ public final class ClusterDirectory implements Directory {
     if (mayHaveHadObjects) {
       cores.first().succession.remind();
     }
-    if (!lost.isEmpty() && peers.hasElections()) {
-      local.lostObjects().left(node, address, lost);
-    } else if (!lost.isEmpty()) {
-      memory.lost(node, address, lost);
+    if (peers.hasElections()) {
+      memory.lostAmongVoters(node, address, lost);
+      control.left(node, said);
+    } else if (!lost.isEmpty() || !types.isEmpty()) {
+      memory.lost(node, address, lost, types);
     }
     lookWhoBegins();
   }
@@ -495,6 +503,11 @@ public final class ClusterDirectory implements Directory {
   @Override
   public boolean hasStopped(String node) {
     return peers.hasStopped(node);
+  }
+
+  @Override
+  public Optional<Overview.Event> lastTakeover(int partition) {
+    return cores.get(partition).succession.lastTakeover();
   }
 
   @Override

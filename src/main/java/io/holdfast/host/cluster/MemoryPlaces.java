@@ -6,16 +6,19 @@ import io.holdfast.model.Call;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the nodes of a cluster without a log tell each other about objects that move, or might be lost. Runs on the
- * core's thread.
+ * What the nodes of a cluster tell each other about objects in memory that might be lost, or that move, which they do
+ * only without a log. Runs on the core's thread.
  */
 final class MemoryPlaces implements MoveRoutes {
   /** For nodes that may be paused. */
@@ -27,6 +30,8 @@ final class MemoryPlaces implements MoveRoutes {
   private final Peers peers;
   private Set<String> ofLeader = new HashSet<>(); // as far as it has named them
   private String leader = ""; // who has named those
+  private final Map<String, List<String>> ofVoters = new HashMap<>(); // likewise, by node; partitions have many leaders
+  private boolean hasNamedAny;
   private List<?> told = List.of();
   private final List<Runnable> reports = new ArrayList<>(); // of losses, while it is unknown who leads next
 
@@ -49,38 +54,62 @@ final class MemoryPlaces implements MoveRoutes {
       settle(said.names, from);
     }));
     node.link().answer(OwnNames.class, Message.notice((from, said) -> {
-      if (from.equals(core.leadership.leader())) {
+      if (peers.hasElections()) {
+        ofVoters.put(from, said.names);
+      } else if (from.equals(core.leadership.leader())) {
         leader = from;
         ofLeader = new HashSet<>(said.names);
       }
     }));
   }
 
-  /** At the leader: tells the others when its names have changed. */
-  void look() {
-    if (!core.leads() || peers.hasElections()) {
+  /** Tells the others when its names in the partitions that it leads have changed. */
+  void look(List<Integer> led) {
+    if (led.isEmpty() && !(hasNamedAny && peers.hasElections())) {
       told = List.of();
       return;
     }
-    List<String> others = peers.those(said -> said.phase() != Peer.HostPhase.UNKNOWN
-        && said.follows(core.leadership.nodeId(), 0));
-    List<?> news = List.of(node.local().objects().changes(), others);
+    List<String> others = peers.those(said -> peers.hasElections() ? said.canVote()
+        : said.phase() != Peer.HostPhase.UNKNOWN && said.follows(core.leadership.nodeId(), 0));
+    List<?> news = List.of(node.local().objects().changes(), others, led);
     if (!news.equals(told)) {
       told = news;
-      OwnNames own = new OwnNames(node.local().objects().all().headMap("~").keySet().stream()
+      OwnNames own = new OwnNames(node.local().objects().all().headMap("~").values().stream()
+          .filter(entry -> !entry.lasts && led.contains(entry.partition)).map(entry -> entry.name)
           .limit(MOST_NAMES_OF_LEADER).toList());
-      others.forEach(other -> node.link().ask(other, own));
+      if (hasNamedAny || !own.names.isEmpty() || !peers.hasElections()) { // most voters never have any
+        others.forEach(other -> node.link().ask(other, own));
+      }
+      hasNamedAny = !own.names.isEmpty();
     }
   }
 
   /** The leader reports the loss, because it knows the most, and one report is enough. */
-  void lost(String other, String address, Set<String> names) {
-    reports.add(() -> node.local().lostObjects().left(other, address, names));
+  void lost(String other, String address, Set<String> names, Set<String> types) {
+    reports.add(() -> node.local().lostObjects().left(other, address, names, types, false));
+  }
+
+  /**
+   * The same in a cluster with voters. What the node had in the partitions that it led, no other leader knows, so the
+   * leader of partition 0 reports that.
+   *
+   * @param names those in the partitions that this node leads
+   */
+  void lostAmongVoters(String other, String address, Set<String> names) {
+    List<String> named = ofVoters.remove(other);
+    Set<String> all = new TreeSet<>(names);
+    all.addAll(named == null || peers.hasStopped(other) ? List.of() : named);
+    node.local().lostObjects().left(other, address, core.leads() ? all : names, Set.of(), true);
+    all.removeAll(names);
+    if (!core.leads() && !all.isEmpty()) {
+      reports.add(() -> node.local().lostObjects().left(other, address,
+          peers.all().containsKey(other) ? Set.of() : all, Set.of(), true));
+    }
   }
 
   /** Call this when the leader may have changed. */
   void reportLosses() {
-    if (node.oldest().ownTerm().isPresent()) {
+    if (node.oldest() == null ? core.leads() : node.oldest().ownTerm().isPresent()) {
       reports.forEach(Runnable::run);
       reports.clear();
     } else if (core.leadership.leader() != null) {
@@ -90,8 +119,13 @@ final class MemoryPlaces implements MoveRoutes {
 
   /** The names that the node has said it has as the leader, unless it has named its objects to the next one since. */
   Set<String> namedBy(String other) {
+    return wasLeader(other) ? ofLeader : Set.of();
+  }
+
+  /** Whether the node leads, or no other one has since it did. */
+  boolean wasLeader(String other) {
     String now = core.leadership.leader();
-    return other.equals(leader) && (now == null || now.equals(leader)) ? ofLeader : Set.of();
+    return other.equals(leader) && (now == null || now.equals(leader));
   }
 
   @Override

@@ -7,11 +7,13 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.PartitionEvents;
+import io.holdfast.host.objects.StopStage;
 import io.holdfast.host.objects.WindDown;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.journal.write.VoterIds;
+import io.holdfast.overview.Overview;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -63,6 +65,8 @@ final class Succession {
   private final Set<String> untold = new HashSet<>(); // nodes that will be told again that this one leads
   private volatile Future<?> introduced = Future.succeededFuture();
   private volatile String latestLeader; // null if this node has known none since its start
+  private String addressOfLatest; // kept, because that node may be gone when this one takes over
+  private volatile Takeover takeover; // the latest; null before the first
   private Promise<Void> discarded; // the objects of the latest term of this node; null if it has none to wait for
   private Term leaving; // the term of the latest hand-over; null before the first
   private Future<?> handedOver = Future.succeededFuture(); // the outcome of that
@@ -77,6 +81,10 @@ final class Succession {
    */
   @Message.Topic("owner")
   private record Leads(long term, String cluster, Boolean isLate) implements Message<List<String>> {
+  }
+
+  /** @param whence as the text of {@link #lastTakeover} */
+  private record Takeover(long atMs, String whence) {
   }
 
   /** @param why ends the sentence that reports the hand-over to it */
@@ -115,6 +123,11 @@ final class Succession {
     return introduced.isComplete() || leadership.msSinceElection() > LATE_INTRODUCTIONS_MS;
   }
 
+  /** When this node last began to lead, after whom and why. Callable from any thread. */
+  Optional<Overview.Event> lastTakeover() {
+    return Optional.ofNullable(takeover).map(last -> new Overview.Event(clock.nowMs() - last.atMs, last.whence));
+  }
+
   /** Runs the task whenever this node begins to lead, and with {@link #remind}. */
   void whenLeading(Runnable task) {
     whenLeading = task;
@@ -145,6 +158,7 @@ final class Succession {
     Map<String, Future<Void>> all = new TreeMap<>();
     peers.those(this::knowsPartition).forEach(node -> all.put(node, introduce(node, term.number(), false)));
     introduced = Future.join(List.copyOf(all.values()));
+    noteTakeover(latestLeader == null ? null : all.get(latestLeader));
     all.replaceAll((node, said) -> node.equals(latestLeader) ? clock.atMost(INTRODUCTION_OF_FORMER_MS, said) : said);
     // Without a log, all objects are in the memory of nodes, and a name that is given twice makes a second holder.
     (copy.log() == null ? clock.atMost(LATE_INTRODUCTIONS_MS, introduced)
@@ -160,6 +174,30 @@ final class Succession {
         remind();
       }
     });
+  }
+
+  /**
+   * An election does not say what has caused it. But a leader that has handed over answers at once, and a lost one
+   * does not.
+   *
+   * @param answer of the former leader; null if it was not asked
+   */
+  private void noteTakeover(Future<Void> answer) {
+    long nowMs = clock.nowMs();
+    String former = latestLeader;
+    String from = "from " + addressOfLatest;
+    if (former == null || former.equals(leadership.nodeId())) {
+      takeover = new Takeover(nowMs, "from the journal, when this node was elected");
+    } else if (peers.hasStopped(former) || peers.those(said -> said.stop() != StopStage.NONE).contains(former)) {
+      takeover = new Takeover(nowMs, from + ", which was stopped");
+    } else {
+      takeover = new Takeover(nowMs, from + ", which no longer answered");
+      Optional.ofNullable(answer).ifPresent(asked -> asked.onSuccess(said -> {
+        if (takeover.atMs == nowMs && clock.nowMs() - nowMs <= LATE_INTRODUCTIONS_MS) {
+          takeover = new Takeover(nowMs, from + ", which kept running but gave up the leadership; its log says why");
+        }
+      }));
+    }
   }
 
   private boolean serve(Term term) {
@@ -342,6 +380,7 @@ final class Succession {
     forwarder.changeLeader(node, changeRole);
     if (node.equals(leadership.leader())) {
       latestLeader = node;
+      addressOfLatest = Optional.ofNullable(peers.all().get(node)).map(Peer::address).orElse("node " + node);
     }
   }
 }

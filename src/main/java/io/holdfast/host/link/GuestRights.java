@@ -16,7 +16,8 @@ final class GuestRights {
       "actors.slice", "actors.states", "actors.states-as", "actors.history", "actors.turns", "actors.calls",
       "actors.free-keys", "actors.failed", "actors.offered", "classes.convert", "classes.describe", "schemas.exchange",
       "migration.begin", "migration.admit", "migration.class", "pauses.change", "pauses.store", "pauses.exchange",
-      "overview.view", "overview.classes", "overview.end", "backup.report", "backup.forget", "erase.copies");
+      "overview.view", "overview.classes", "overview.end", "overview.objects", "backup.report", "backup.forget",
+      "erase.copies");
 
   private GuestRights() {
   }

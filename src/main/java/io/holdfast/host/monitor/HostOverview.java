@@ -11,6 +11,7 @@ import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.host.objects.LostObjects;
 import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.PauseRegistry;
 import io.holdfast.host.session.ClientInfo;
@@ -101,6 +102,7 @@ public final class HostOverview {
   private final LargestObjects largest;
   private final Supplier<List<BackupStatus>> backups;
   private final HostCertificates certificates;
+  private final LostObjects lost;
   private final History history = new History();
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
   private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
@@ -123,7 +125,8 @@ public final class HostOverview {
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, LocalObjects objects,
       OnDemandObjects extension, PauseRegistry pauses, Connections sessions, SessionLedger ledger, CallRates rates,
       Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
-      Supplier<List<BackupStatus>> backups, HostCertificates certificates) {
+      Supplier<List<BackupStatus>> backups, HostCertificates certificates, LostObjects lost) {
+    this.lost = lost;
     this.certificates = certificates;
     this.backups = backups;
     this.ledger = ledger;
@@ -194,7 +197,8 @@ public final class HostOverview {
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
             extension.findings(),
             withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),
-        extension.waits(), backups.get());
+        extension.waits(), backups.get(), Optional.of(Stream.concat(lost.nodes().stream(),
+            cluster().stream().flatMap(cluster -> cluster.lostVoters().stream())).toList()));
   }
 
   /** A sentence for each type whose objects this host cannot run, for want of the right class. */

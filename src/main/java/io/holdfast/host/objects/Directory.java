@@ -8,6 +8,7 @@ import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.overview.Overview;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -168,6 +169,11 @@ public interface Directory extends Messenger {
   /** Whether that node has stopped in an orderly way. */
   default boolean hasStopped(String node) {
     return false;
+  }
+
+  /** When this node last got the stored objects of the partition, from where and why. Empty without a cluster. */
+  default Optional<Overview.Event> lastTakeover(int partition) {
+    return Optional.empty();
   }
 
   // ---------------------------------------------------------------- other nodes

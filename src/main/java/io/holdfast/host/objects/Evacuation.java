@@ -112,7 +112,7 @@ final class Evacuation {
   }
 
   private Future<?> send(List<LocalObject> group) {
-    Shipment shipment = new Shipment(node, () -> receivers.apply(group.get(0)), time);
+    Shipment shipment = new Shipment(node, () -> receivers.apply(group.get(0)), time, Shipment.STOPPED);
     shipments++;
     shipment.send(group).onSuccess(outcomes -> {
       shipments--;

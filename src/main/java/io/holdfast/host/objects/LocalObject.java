@@ -9,8 +9,10 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.instance.StandIn;
 import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.quota.QuotaAccount;
+import io.holdfast.overview.Overview.Event;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,6 +45,11 @@ public final class LocalObject {
   volatile boolean belongsToProgram; // which has made the instance, and would deploy it again after a restart
   boolean isMoving; // to or from another node; on the core's thread
   private final AtomicLong awaitsClassUntilMs = new AtomicLong(Long.MAX_VALUE); // set by the first call that waits
+  volatile Arrival arrival; // null unless it was in the memory of another node before
+
+  /** @param whence as the text of {@link #lastMove} */
+  record Arrival(long atMs, String whence) {
+  }
 
   LocalObject(String name, DictValue options, boolean lasts, int partition, long madeWallMs) {
     this.madeWallMs = madeWallMs;
@@ -55,6 +62,18 @@ public final class LocalObject {
   /** It ends with this node, even if its type could move. */
   public void keepHere() {
     belongsToProgram = true;
+  }
+
+  /** When it came to this node, from where and why. Empty if it was made here. */
+  public Optional<Event> lastMove(Directory directory, long nowMs) {
+    return revived || dormant != null ? directory.lastTakeover(partition)
+        : Optional.ofNullable(arrival).map(its -> new Event(nowMs - its.atMs, its.whence));
+  }
+
+  /** Whether its instance lives in a worker. */
+  public boolean isStandIn() {
+    ObjectVerticle object = verticle;
+    return object != null && object.runtime().type().model().declaration() == StandIn.class;
   }
 
   /** Deploys the object first, if it comes from the journal and has not been called yet. */

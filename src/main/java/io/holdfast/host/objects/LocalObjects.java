@@ -130,7 +130,7 @@ public final class LocalObjects {
     return directory.layout().partitionOf(name);
   }
 
-  /** Changes whenever an object comes or goes. */
+  /** Changes whenever a named object in memory comes or goes. */
   public int changes() {
     return changes.get();
   }
@@ -202,7 +202,7 @@ public final class LocalObjects {
 
   private int count(LocalObject entry, int more) {
     lasting.addAndGet(entry.partition, entry.lasts ? more : 0);
-    changes.incrementAndGet();
+    changes.addAndGet(entry.lasts || Names.isAnonymous(entry.name) ? 0 : 1);
     return count.addAndGet(more);
   }
 

@@ -7,7 +7,6 @@ import io.holdfast.host.objects.Shipment.Shipper;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.instance.StandIn;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -65,12 +64,12 @@ public final class Moves {
   // ---------------------------------------------------------------- a singleton or durable object
 
   /** Sends an object without an instance to a node that has its recipe. Gives whether it has left. */
-  Future<Boolean> passOn(String name) {
+  Future<Boolean> passOn(String name, String cause) {
     LocalObject entry = objects.entry(name);
     if (entry == null || entry.isMoving || routes.obstacle().isPresent() || receiversOf(entry).isEmpty()) {
       return Future.succeededFuture(entry == null);
     }
-    return new Shipment(node, () -> receiversOf(entry), timeForOne()).send(List.of(entry))
+    return new Shipment(node, () -> receiversOf(entry), timeForOne(), cause).send(List.of(entry))
         .onSuccess(outcomes -> outcomes.stream().filter(each -> each.why() != null)
             .forEach(each -> log.warn("'{}' could not be handed over: {}", name, each.why())))
         .map(over -> !objects.has(name));
@@ -125,17 +124,13 @@ public final class Moves {
       return null;
     } else if (entry.belongsToProgram) {
       return "this program has deployed the instance; SharedVerticle.durable would let it move";
-    } else if (isStandIn(entry)) {
+    } else if (entry.isStandIn()) {
       return "it lives in a worker";
     } else if (!object.runtime().type().isReplicated()) {
       return "its class has no StateForm";
     }
-    return entry.name.equals(Names.WORKERS) && objects.all().values().stream().anyMatch(Moves::isStandIn)
+    return entry.name.equals(Names.WORKERS) && objects.all().values().stream().anyMatch(LocalObject::isStandIn)
         ? "its workers have objects, and free them when they attach to the next pool" : null;
-  }
-
-  private static boolean isStandIn(LocalObject entry) {
-    return entry.verticle != null && entry.verticle.runtime().type().model().declaration() == StandIn.class;
   }
 
   private void report(Map<String, String> failures, Optional<String> obstacle, int actors) {
@@ -176,7 +171,7 @@ public final class Moves {
         return replace(entry, other, address);
       }
       return new Shipment(node, () -> routes.receivers().stream().filter(other::equals).toList(),
-          timeForOne()).send(List.of(entry)).compose(outcomes -> {
+          timeForOne(), "which had made it again during a split").send(List.of(entry)).compose(outcomes -> {
             if (objects.entry(name) == entry) { // the leader asks again
               return Future.failedFuture(new Unavailable("'" + name + "' could not be merged: "
                   + outcomes.get(0).why()));

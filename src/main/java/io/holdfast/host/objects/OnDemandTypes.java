@@ -16,6 +16,11 @@ public interface OnDemandTypes {
     return null;
   }
 
+  /** Whether the type has a plain class here, which was deployed with {@code perKey}. */
+  default boolean isPerKey(String type) {
+    return false;
+  }
+
   /** Sorted by type. */
   default List<TypeModel> models() {
     return List.of();

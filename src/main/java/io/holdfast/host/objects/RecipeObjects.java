@@ -305,8 +305,10 @@ public final class RecipeObjects implements Recipes.Runner {
     if (!isOfferedElsewhere(name) || !withdrawn.remove(name)) {
       return Future.succeededFuture();
     }
+    String cause = isLeaving ? Shipment.STOPPED : recipes.find(name) == null ? "where it was undeployed"
+        : "which could not make its instance";
     return here(name).compose(object -> object == null ? Future.succeededFuture(true)
-        : clock.ask(() -> host.moves().passOn(name))).onSuccess(hasLeft -> {
+        : clock.ask(() -> host.moves().passOn(name, cause))).onSuccess(hasLeft -> {
           if (!hasLeft && recipes.find(name) == null) {
             withdrawn.add(name);
           }

@@ -43,6 +43,7 @@ final class Shipment {
   /** So that the sender encodes while the receiver replays. */
   private static final int PARTS_IN_FLIGHT = 16;
   static final String OUT_OF_TIME = "the time was over; give the stop a longer time with graceMs or --grace";
+  static final String STOPPED = "which was stopped";
   /** A node whose answer was lost gets a second attempt. */
   private static final int ATTEMPTS = 2;
 
@@ -69,14 +70,19 @@ final class Shipment {
   private final Shipper node;
   private final Supplier<List<String>> receivers;
   private final StopTime time;
+  private final String cause;
   private final Promise<Void> streamedOnce = Promise.promise();
   private final Map<String, FrozenObject> frozen = new LinkedHashMap<>();
   private final Map<String, String> failures = new HashMap<>(); // the latest, by name
   private final Map<String, Integer> attempts = new HashMap<>(); // by node
   private final List<ShipmentOutcome> outcomes = new ArrayList<>();
 
-  /** @param receivers gives the nodes that may take the objects, the best first */
-  Shipment(Shipper node, Supplier<List<String>> receivers, StopTime time) {
+  /**
+   * @param receivers gives the nodes that may take the objects, the best first
+   * @param cause why they move; it follows the address of this node in a sentence
+   */
+  Shipment(Shipper node, Supplier<List<String>> receivers, StopTime time, String cause) {
+    this.cause = cause;
     this.node = node;
     this.receivers = receivers;
     this.time = time;
@@ -168,7 +174,7 @@ final class Shipment {
           node.doubtful.add(to);
           frozen.keySet().forEach(name -> failures.put(name, address + " did not take it: "
               + ready.cause().getMessage()));
-          node.directory.ask(to, new RunShipment(number, List.of(), 0));
+          node.directory.ask(to, new RunShipment(number, List.of(), 0, null));
           return Future.succeededFuture();
         }).compose(next -> tryNext());
   }
@@ -207,7 +213,7 @@ final class Shipment {
     String address = node.routes.addressOf(to);
     RunShipment commit = new RunShipment(number, entries.stream()
         .map(entry -> new ShippedObject(entry.name, entry.madeWallMs)).toList(),
-        node.objects.services().journal().newToken());
+        node.objects.services().journal().newToken(), cause);
     AtomicBoolean mayHaveBegun = new AtomicBoolean();
     long untilMs = node.clock.nowMs() + Math.max(leftMs(), STEP_MS);
     Future<Boolean> answer = node.directory.insist(() -> {

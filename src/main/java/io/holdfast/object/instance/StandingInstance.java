@@ -113,6 +113,12 @@ public final class StandingInstance extends DescribedInstance {
     return size.bytes();
   }
 
+  /** False also while this host lacks its recipe, because then it exists only for its state. */
+  public boolean isSingleton() {
+    Deployed deployed = recipes.find(objectName());
+    return deployed != null && deployed.recipe.kind().equals("singleton");
+  }
+
   /** Whether an attempt to make an instance has failed since the object came to this host. */
   public boolean hasEverFailed() {
     return failure != null;

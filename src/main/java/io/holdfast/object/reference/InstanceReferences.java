@@ -51,6 +51,8 @@ public final class InstanceReferences {
   private static final String DROP = "drop";
   /** After a garbage collection that has made little room, listeners are refused for so long without another. */
   private static final long FUTILE_MS = 30_000;
+  /** Of the clients and objects that listen. */
+  private static final int MOST_DESCRIBED = 100;
 
   final ReferenceOwner owner;
   final Children children;
@@ -347,14 +349,26 @@ public final class InstanceReferences {
   // ---------------------------------------------------------------- the rest of its life
 
   public void describe(BiConsumer<String, Value> details) {
-    long active = listeners.active();
+    Map<Mailbox, Long> owners = listeners.active();
+    long active = owners.values().stream().mapToLong(Long::longValue).sum();
     if (active > 0 || children.size() > 0 || !listenerParameters(List.of(model)).entries().isEmpty()) {
       details.accept("listeners", Value.of(active));
       details.accept("children", Value.of(children.size()));
     }
+    if (active > 0) {
+      details.accept("listeners_of", Value.list(owners.entrySet().stream().limit(MOST_DESCRIBED)
+          .map(each -> describe(each.getKey(), each.getValue())).toList()));
+    }
     if (ended.remaining() > 0) {
       details.accept("ended_listeners", Value.of(ended.remaining()));
     }
+  }
+
+  /** A client has no name here from a takeover until it is back. */
+  private Value describe(Mailbox mailbox, long count) {
+    return mailbox instanceof PushedMailbox pushed ? DictValue.of("object", pushed.receiver.name(), "listeners", count)
+        : DictValue.of("client", mailbox.key, "name", owner.host().sessions().client(mailbox.session).name(),
+            "listeners", count);
   }
 
   public void dropIdleChildren(long sinceMs) {

@@ -390,10 +390,12 @@ final class ListenerTable {
     all.forEach(each -> end(each, why));
   }
 
-  /** Without those that seem to be removed, since only a garbage collection would tell. */
-  synchronized long active() {
+  /** How many each mailbox has. Without those that seem to be removed, since only a garbage collection would tell. */
+  synchronized Map<Mailbox, Long> active() {
     prune();
-    return mailboxes.values().stream().flatMap(each -> each.registered.values().stream())
-        .filter(each -> each.additions > 0).count();
+    Map<Mailbox, Long> counts = new LinkedHashMap<>();
+    mailboxes.values().forEach(mailbox -> mailbox.registered.values().stream().filter(each -> each.additions > 0)
+        .forEach(each -> counts.merge(mailbox, 1L, Long::sum)));
+    return counts;
   }
 }

@@ -39,7 +39,7 @@ final class PushedMailbox extends Mailbox {
   private static final Value MISSED = Value.of("$missed");
   private static final Value END = Value.of("$ended");
 
-  private final RefValue receiver;
+  final RefValue receiver;
   // on the object's context
   private boolean isSending;
   private boolean mayHaveMissed;

@@ -42,6 +42,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Host [^ ]* does not check users' },
   { kind: 'other_cluster', label: 'other cluster', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Host [^ ]* has met another cluster' },
+  { kind: 'node_left', label: 'node left', age: 'ago', subject: 'Cluster',
+    reasons: ['dead_letters'], beginning: 'Node [^ ]* has left the cluster' },
   { kind: 'certificate', label: 'certificate', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Certificate of ' },
   { kind: 'old_exception', label: 'old exception', age: 'ago', subject: 'Actors',

@@ -76,7 +76,7 @@ class MessageTest {
         migration.admit(type, fingerprint) (name, revision, schemas[], storedVersion, downgraders[])
         migration.begin(type, to)
         migration.class(type, onlyAdmitted) (version, downgrades, fingerprint)
-        move.commit(shipment, objects[(name, madeWallMs)], token)
+        move.commit(shipment, objects[(name, madeWallMs)], token, cause)
         move.part(shipment, part(records[], isCut)) [(name, why)]
         move.sessions(sessions[(id, floor)])
         name.age(name) (madeWallMs, type)
@@ -95,6 +95,7 @@ class MessageTest {
         objects.list(query)
         overview.classes() []
         overview.end(client, by)
+        overview.objects(names[]) []
         overview.view()
         owner(term, cluster, isLate) []
         owner.decides()
