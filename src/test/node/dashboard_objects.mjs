@@ -58,5 +58,6 @@ assert.equal(await call('numbers', 'get', [0]), 5, 'the item 1 is gone, not the 
 requests.length = 0;
 const names = (await allRows((after) => objectsAfter(after, []), '')).map(({ name }) => name);
 assert.deepEqual(names.filter((name) => name !== 'workers'),
-  [...CONTAINERS.keys(), 'till', 'numbers', 'sorted', ...numbers.slice(0, 10).map((n) => `list/${n}`)].sort());
+  [...CONTAINERS.keys(), 'till', 'numbers', 'sorted', 'keeper/', ...numbers.slice(0, 10).map((n) => `list/${n}`)]
+    .sort());
 assert.ok(requests.filter((address) => address.includes('after=keeper')).length === 1, 'one jump over the actors');

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.ScriptTimeoutException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -170,6 +172,12 @@ final class Browser implements AutoCloseable {
   void prefer(String colorScheme) {
     driver.executeCdpCommand("Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
+  }
+
+  /** Saves what it shows in {@code target/pictures}, because no assertion notices a page that looks bad. */
+  void picture(String name) throws IOException {
+    Files.write(Files.createDirectories(Path.of("target/pictures")).resolve(name + ".png"),
+        driver.getScreenshotAs(OutputType.BYTES));
   }
 
   /** What was written to the console since the last time. */

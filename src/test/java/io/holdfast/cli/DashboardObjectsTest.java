@@ -27,6 +27,7 @@ import io.holdfast.model.StateVersion;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,9 +36,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +95,29 @@ class DashboardObjectsTest {
     }
   }
 
+  public static class Yard {
+    static final class Crate {
+      private int kilos = 2;
+    }
+
+    private final List<Runnable> listeners = new ArrayList<>();
+    private final Map<Integer, Object> byNumber = new TreeMap<>();
+    private final Map<String, String> byText = new TreeMap<>();
+    private Object heaviest;
+    private final AtomicInteger visits = new AtomicInteger();
+
+    public void visit(Runnable listener) {
+      listeners.add(listener);
+      heaviest = byNumber.computeIfAbsent(7, first -> new Crate());
+      byText.put("@class", "not a class");
+      visits.incrementAndGet();
+    }
+  }
+
+  interface Visits {
+    Future<Void> visit(Runnable listener);
+  }
+
   @BeforeEach
   void serve() {
     Host host = await(Host.start(vertx,
@@ -137,6 +163,16 @@ class DashboardObjectsTest {
     try (Program program = new Program(vertx, port)) {
       String cookie = program.prove(KEY, new JsonObject()).headers().get("set-cookie").split(";")[0];
       NodeProgram.run("src/test/node/dashboard_objects.mjs", address(), cookie);
+    }
+  }
+
+  @Test
+  void itShowsTheFieldsOfAClassAsItsAuthorKnowsThem() throws Exception {
+    await(vertx.deployVerticle(SharedVerticle.durable("yard", Yard.class, Yard::new)));
+    await(await(SharedObjects.connect(vertx)).existing(Visits.class, "yard").visit(() -> { }));
+    try (Program program = new Program(vertx, port)) {
+      String cookie = program.prove(KEY, new JsonObject()).headers().get("set-cookie").split(";")[0];
+      NodeProgram.run("src/test/node/dashboard_fields.mjs", address(), cookie);
     }
   }
 

@@ -2,8 +2,9 @@
 import { cut, readable } from './exact.js';
 import { plain } from './names.js';
 import { CONTAINERS, contentsReader } from './object-pages.js';
+import { ownFields } from './own-fields.js';
 import { usePages } from './paging.js';
-import { html } from './preact.js';
+import { html, useState } from './preact.js';
 
 const LONGEST_LABEL = 200;
 const LONGEST_VALUE = 4000;
@@ -11,10 +12,25 @@ const NOTHING_TO_READ = 'Nothing can be shown without a call that might change t
   + 'fields of a durable object or a StateForm if you have the permission facts. It also shows the methods that you '
   + 'may call and that are marked with reading() or @Operation(reads = true).';
 
-/** @param {{object: object, may: Set<string>, about: ?object, time: number}} _ `about` is the host's description */
-function Rows({ object, may, about, time }) {
-  const { rows, problem, isFirst, buttons } = usePages(contentsReader(object, may, about?.length), 0,
-    about?.facts ?? time);
+/** @param {{isOn: boolean, onChange: function(boolean)}} _ */
+export const StoredForm = ({ isOn, onChange }) => html`
+  <label class="stored-form soft"><input type="checkbox" checked=${isOn}
+    onChange=${({ target }) => onChange(target.checked)} /> Show the stored form</label>`;
+
+/**
+ * @param {{object: object, may: Set<string>, about: ?object, time: number, nameOf: function}} _ `about` is the host's
+ *     description
+ */
+function Rows({ object, may, about, time, nameOf }) {
+  const [showsStored, setShowsStored] = useState(false);
+  const [hasFields, setHasFields] = useState(false);
+  const view = state => {
+    setHasFields(true);
+    return showsStored ? state : ownFields(state, nameOf);
+  };
+  const listening = (about?.listeners_of ?? []).map(({ client }) => nameOf(client));
+  const { rows, problem, isFirst, buttons } = usePages(contentsReader(object, may, about?.length, view), 0,
+    [about?.facts ?? time, showsStored, ...listening].join());
   return html`
     ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
     ${rows?.length === 0 && html`
@@ -23,10 +39,11 @@ function Rows({ object, may, about, time }) {
       <dt class="json">${cut(plain(row.label), LONGEST_LABEL)}</dt>
       <dd class=${row.problem ? 'soft' : 'json'}>
         ${cut(row.problem ? plain(row.problem) : readable(row.value), LONGEST_VALUE)}</dd>`)}</dl>`}
+    ${hasFields && html`<${StoredForm} isOn=${showsStored} onChange=${setShowsStored} />`}
     ${buttons}`;
 }
 
-/** @param {{object: object, may: Set<string>, about: ?object, time: number}} known */
+/** @param {{object: object, may: Set<string>, about: ?object, time: number, nameOf: function}} known */
 export function Contents(known) {
   const needed = known.object.built_in && CONTAINERS.get(known.object.type).operation;
   return html`

@@ -9,7 +9,7 @@ const UNSEEN = /[\u007f-\u009f\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff
 const LONGEST_LINE = 48; // of a list or a dict that stays on one line
 
 /** With escapes for what is invisible, or turns the direction of writing. */
-const quoted = text => JSON.stringify(text)
+export const quoted = text => JSON.stringify(text)
   .replace(UNSEEN, unseen => `\\u${unseen.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /**

@@ -25,13 +25,13 @@ function useFound(kind, text) {
   return found;
 }
 
-export function Found({ text, query, actors }) {
+export function Found({ text, query, overview }) {
   const { objects, next: moreObjects, problem: objectsProblem } = useFound('objects', text);
   const { clients, next: moreClients, problem: clientsProblem } = useFound('clients', text);
-  const ofActors = [...actors, ...objects].some(({ type }) => text.startsWith(`${type}/`));
+  const ofActors = [...overview.actors, ...objects].some(({ type }) => text.startsWith(`${type}/`));
   return html`
     <div class="columns">
-      ${ofActors && html`<${StateSearch} key=${text} prefix=${text} query=${query} />`}
+      ${ofActors && html`<${StateSearch} key=${text} prefix=${text} query=${query} time=${overview.time} />`}
       <section aria-live="polite">
         <header><h2>Clients</h2><span class="soft">${moreClients ? `the first ${clients.length}` : ''}</span></header>
         ${clients.length ? html`<${ClientTable} clients=${clients} />`
@@ -39,7 +39,7 @@ export function Found({ text, query, actors }) {
       </section>
       <section class="found" aria-live="polite">
         <header><h2>Objects</h2><span class="soft">${moreObjects ? `the first ${objects.length}` : ''}</span></header>
-        ${objects.length ? html`<${ObjectTable} objects=${objects} />`
+        ${objects.length ? html`<${ObjectTable} objects=${objects} overview=${overview} />`
           : html`<p class="none soft">${objectsProblem ?? 'No name begins like this.'}</p>`}
       </section>
     </div>`;

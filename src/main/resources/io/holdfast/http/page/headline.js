@@ -12,7 +12,7 @@ const GAUGES = [
 ];
 const SLOTS = 60;
 
-function oneThing({ kind, objects, clients }, names) {
+function oneThing({ kind, objects, clients, text }, names) {
   const what = listed.format(objects.map(shownName));
   const who = listed.format(clients.map(client => names.get(client) ?? client));
   const [are, hold] = clients.length === 1 ? ['is', 'holds'] : ['are', 'hold'];
@@ -28,6 +28,7 @@ function oneThing({ kind, objects, clients }, names) {
     case 'failed': return `Something has failed in ${what}`;
     case 'missing_party': return `A party is missing at ${what}`;
     case 'refuses_writes': return 'A host refuses writes';
+    case 'node_left': return `The node ${text.split(' ')[1]} has left the cluster`;
     case 'stopped': return 'A part of the cluster is stopped';
     case 'actor_hangs': return `${what} hangs`;
     case 'method_hangs': return `A method of ${what} hangs`;

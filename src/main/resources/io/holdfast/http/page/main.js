@@ -59,8 +59,8 @@ function Everything({ overview, names, me }) {
         <${Stuck} overview=${overview} names=${names} me=${me} />
         <${Held} overview=${overview} />
         <${Losses} overview=${overview} />
-        <${Actors} overview=${overview} />
         <${Objects} overview=${overview} />
+        <${Actors} overview=${overview} />
         <${Clients} overview=${overview} />
         <${Quotas} overview=${overview} />
       </div>
@@ -119,7 +119,7 @@ function Page({ me, onSignedOut }) {
       <main class=${trouble ? 'old' : null}>
         <${Pauses} pauses=${overview.pauses} />
         <${Headline} overview=${overview} names=${names} past=${past} />
-        ${kind === 'find' ? html`<${Found} text=${text} query=${query} actors=${overview.actors} />`
+        ${kind === 'find' ? html`<${Found} text=${text} query=${query} overview=${overview} />`
           : html`<${Everything} overview=${overview} names=${names} me=${me} />`}
       </main>
       ${address.kind === 'object' && html`<${ObjectPanel} key=${address.name} name=${address.name} names=${names}

@@ -13,7 +13,7 @@ const MOST_REQUESTS = 20; // for one page of objects
 const TIMEOUT_MS = 2000;
 
 /**
- * The named objects after this name. It jumps over each type of actors, because there may be millions.
+ * The named objects after this name. A type of actors is one row, named TYPE/, because there may be millions.
  *
  * @param {string} after
  * @param {string[]} actorTypes those that are known; an overview has only the first few
@@ -23,6 +23,7 @@ export async function objectsAfter(after, actorTypes) {
   const rows = [];
   const ofActors = new Map(actorTypes.map(type => [type, true]));
   const isActor = name => name.includes('/') && ofActors.get(name.split('/')[0]);
+  const behind = name => isActor(name) ? `${name.split('/')[0]}/\uffff` : name;
   let next = after;
   for (let requests = 0; next !== null && rows.length <= OBJECTS && requests < MOST_REQUESTS; requests++) {
     const page = await get(`api/objects?${new URLSearchParams({ after: next, limit: 100 })}`);
@@ -31,10 +32,16 @@ export async function objectsAfter(after, actorTypes) {
         ofActors.set(type, await callHost('find', { name }).then(({ incarnation }) => incarnation === 0, () => false));
       }
     }
-    rows.push(...page.objects.filter(({ name }) => !isActor(name)));
-    next = page.next && isActor(page.next) ? `${page.next.split('/')[0]}/\uffff` : page.next;
+    for (const one of page.objects) {
+      const name = isActor(one.name) ? `${one.type}/` : one.name;
+      if (name !== rows.at(-1)?.name && (!isActor(one.name) || one.name.startsWith(name))) {
+        rows.push({ ...one, name });
+      }
+    }
+    next = page.next && behind(page.next);
   }
-  return rows.length > OBJECTS ? { rows: rows.slice(0, OBJECTS), next: rows[OBJECTS - 1].name } : { rows, next };
+  return rows.length > OBJECTS ? { rows: rows.slice(0, OBJECTS), next: behind(rows[OBJECTS - 1].name) }
+    : { rows, next };
 }
 
 const read = (name, operation, args = []) => exactly('POST', `${callAddress(name, operation)}?timeout=${TIMEOUT_MS}`,
@@ -81,9 +88,10 @@ const ROWS_OF_JDK = new Map([['to_array', numbered], ['entry_set', keyed]]);
  *
  * @param {{name: string, operations: object[]}} object
  * @param {Set<string>} may
+ * @param {function(Map): Map} view shows the fields that the host has stored by itself, without a StateForm
  * @returns {Reader}
  */
-function instanceReader({ name, operations }, may) {
+function instanceReader({ name, operations }, may, view) {
   const getters = operations.filter(each => each.may && each.reads && each.signatures.some(({ types }) => !types))
     .map(each => ({ label: `${each.name}()`, operation: each.name }));
   const answered = ({ label, operation }) => read(name, operation)
@@ -97,9 +105,10 @@ function instanceReader({ name, operations }, may) {
         unread.push({ label: 'fields', problem: message }); // such as a state that is too long for an answer
       });
     const stored = Array.isArray(facts) && facts.find(fact => fact.get('fact') === '"state_became"');
+    const [state, version] = ['state', 'version'].map(key => stored && stored.get('parts').get(key));
     const expanded = await Promise.all(getters.map(row => ROWS_OF_JDK.has(row.operation) ? itemsOf(row) : [row]));
-    const { rows, next } = pageOf([...stored ? named(stored.get('parts').get('state')) : unread, ...expanded.flat()],
-      offset);
+    const { rows, next } = pageOf([...state ? named(version === '0' ? view(state) : state) : unread,
+      ...expanded.flat()], offset);
     return { rows: await Promise.all(rows.map(row => row.operation ? answered(row) : row)), next };
   };
 }
@@ -108,7 +117,8 @@ function instanceReader({ name, operations }, may) {
  * @param {object} object as api/objects/NAME describes it: a container, or an object of a user's class
  * @param {Set<string>} may the operations that this user may call
  * @param {number} [length] of a container, if this user may know it
+ * @param {function(Map): Map} [view] see instanceReader
  * @returns {Reader}
  */
-export const contentsReader = (object, may, length = Infinity) =>
-  object.built_in ? containerReader(object, length) : instanceReader(object, may);
+export const contentsReader = (object, may, length = Infinity, view = same => same) =>
+  object.built_in ? containerReader(object, length) : instanceReader(object, may, view);

@@ -4,12 +4,14 @@ import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actio
 import { Calling } from './calling.js';
 import { Contents } from './contents.js';
 import { Dialog } from './dialog.js';
-import { readableLine } from './exact.js';
+import { compact, cut, parse, readableLine } from './exact.js';
 import { ActorHistory } from './history.js';
+import { Hosting, clientNames, useSummaries } from './hosting.js';
 import { Jobs } from './jobs.js';
 import { ObjectName, Sentence, plain } from './names.js';
 import { useObject } from './object-news.js';
 import { CONTAINERS } from './object-pages.js';
+import { ownFields } from './own-fields.js';
 import { PENDING, Pending } from './pending.js';
 import { Holders, Waiting } from './people.js';
 import { html } from './preact.js';
@@ -18,7 +20,8 @@ import { ActorState } from './state.js';
 import { counted, mayCall, timeOfDay } from './words.js';
 
 const SAID_ELSEWHERE = new Set(['name', 'type', 'incarnation', 'operations', 'options', 'facts', 'waiting', 'watching',
-  'owner', 'writer', 'left_out', 'overloads']);
+  'owner', 'writer', 'left_out', 'overloads', 'node', 'durability', 'deployed_as', 'listeners', 'listeners_of']);
+const LONGEST_STATE = 200; // in a fact; all of it is under Contents
 const QUEUES = new Set(['queue', 'joinable_queue']);
 const MOST_ENDS = 3; // buttons that end sessions
 
@@ -31,12 +34,18 @@ function Details({ about, isActor, hasContents }) {
       <dd><bdi>${typeof value === 'string' ? value : readableLine(JSON.stringify(value))}</bdi></dd>`)}</dl>`;
 }
 
-function Facts({ facts }) {
+function partsOf({ fact, parts }, nameOf) {
+  return fact === 'state_became' && parts.version === 0
+    ? cut(readableLine(compact(ownFields(parse(JSON.stringify(parts.state)), nameOf))), LONGEST_STATE)
+    : readableLine(JSON.stringify(parts));
+}
+
+function Facts({ facts, nameOf }) {
   return html`
     <h3>Latest facts</h3>
     ${facts.length ? html`<ol class="events">${facts.map(({ number, fact, parts, at }) => html`
       <li key=${number}><time class="soft">${timeOfDay(at, 0)}</time>
-        <span class="fact">${fact} <bdi class="soft">${readableLine(JSON.stringify(parts))}</bdi></span>
+        <span class="fact">${fact} <bdi class="soft">${partsOf({ fact, parts }, nameOf)}</bdi></span>
       </li>`)}</ol>`
       : html`<p class="soft">Nothing has changed since you opened this.</p>`}`;
 }
@@ -70,6 +79,8 @@ function callableOf({ operations, built_in: isBuiltIn }, about) {
 
 export function ObjectPanel({ name, overview, names, me, onClose }) {
   const { object, may, who, about, facts, problem } = useObject(name, overview.time);
+  const summary = useSummaries([name], overview.time).get(name);
+  const nameOf = clientNames(about, names);
   const queue = overview.queues.find(one => one.name === name);
   const troubles = overview.stuck.filter(({ objects }) => objects.includes(name));
   const showsJobs = object?.type === 'schedule' && may.has('jobs');
@@ -94,19 +105,22 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
         <p class="alarm"><${Sentence} text=${text} clients=${clients.map(client => names.get(client))}
           objects=${objects} /></p>`)}
       ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+      ${object && html`<${Hosting} summary=${summary} about=${about} overview=${overview} nameOf=${nameOf} />`}
       ${queue && html`<div class=${queue.state}><${Depth} queue=${queue} height=${90} /></div>`}
       ${showsJobs && html`<${Jobs} name=${name} count=${about?.jobs ?? Infinity} may=${may} time=${overview.time} />`}
       ${(isActor || !object && problem && name.includes('/')) // a state needs no class
-        && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor} />`}
+        && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor}
+          isPerKey=${summary?.kind === 'per_key'} />`}
       ${isActor && about && html`<${Pending} name=${name} about=${about} time=${overview.time} />`}
-      ${hasContents && html`<${Contents} object=${object} may=${may} about=${about} time=${overview.time} />`}
+      ${hasContents && html`<${Contents} object=${object} may=${may} about=${about} time=${overview.time}
+        nameOf=${nameOf} />`}
       ${callable.length > 0 && html`<${Calling} name=${name} operations=${callable} isActor=${isActor} />`}
       ${who && !showsJobs && (who.held > 0 || !queue && !isData)
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
       ${who && (who.waits > 0 || !isData) && html`<${Waiting} who=${who} />`}
       ${about && html`<${Details} about=${about} isActor=${isActor} hasContents=${hasContents} />`}
       ${isActor && may.has('facts') && html`<${ActorHistory} name=${name} />`}
-      ${may?.has('facts') && html`<${Facts} facts=${facts} />`}
+      ${may?.has('facts') && html`<${Facts} facts=${facts} nameOf=${nameOf} />`}
       ${object && html`<${Operations} operations=${object.operations} />`}
       <${LeftOut} methods=${Object.entries(about?.left_out ?? {})} />
       <div class="foot"><${Acts} actions=${actions} /></div>

@@ -1,31 +1,55 @@
-/** The named objects that are not actors, a page at a time. */
-import { ObjectName, objectAddress, plain } from './names.js';
+/** The named objects, a page at a time. All keys of a type share one row. */
+import { Kind, useSummaries } from './hosting.js';
+import { Name, ObjectName, objectAddress, plain } from './names.js';
 import { objectsAfter } from './object-pages.js';
 import { usePages } from './paging.js';
 import { html } from './preact.js';
+import { addressesOf, sizeOf } from './summaries.js';
+import { counted, figure } from './words.js';
 
 const REFRESH_MS = 5000; // each listing asks all hosts
 
-/** @param {{objects: {name: string, type: string}[]}} _ */
-export function ObjectTable({ objects }) {
+function Row({ name, type, host, summary, nodes }) {
+  const isType = name === `${type}/`;
+  const addresses = addressesOf(summary?.nodes ?? (isType ? [] : [host]), nodes);
+  return html`
+    <tr>
+      <td class="main">
+        ${isType ? html`<a href=${`#find/${encodeURIComponent(name)}`}><${Name} text=${`${name}*`} /></a>`
+          : html`<a href=${objectAddress(name)}><${ObjectName} name=${name} /></a>`}</td>
+      <td class="type wide soft"><bdi>${type}</bdi></td>
+      <td>${summary && html`<${Kind} summary=${summary} />`}</td>
+      <td class="wide soft" title=${addresses.join(', ')}>
+        ${addresses.length > 1 ? counted(addresses.length, 'node', 'nodes') : addresses[0]}</td>
+      <td class="number wide">${summary && sizeOf(summary)}</td>
+      <td class="number">${summary?.rate !== undefined && figure(summary.rate)}</td>
+    </tr>`;
+}
+
+/** @param {{objects: {name: string, type: string, host: string}[], overview: {nodes: object[], time: number}}} _ */
+export function ObjectTable({ objects, overview: { nodes, time } }) {
+  const summaries = useSummaries(objects.map(({ name }) => name), time);
   return html`
     <table>
-      <thead><tr><th>Name</th><th>Type</th></tr></thead>
-      <tbody>${objects.map(({ name, type }) => html`
-        <tr key=${name}><td class="main"><a href=${objectAddress(name)}><${ObjectName} name=${name} /></a></td>
-          <td class="soft">${type}</td></tr>`)}</tbody>
+      <thead><tr><th>Name</th><th class="wide">Type</th><th>Kind</th><th class="wide">Node</th>
+        <th class="number wide">Size</th><th class="number">Calls/s</th></tr></thead>
+      <tbody>${objects.map(one => html`
+        <${Row} key=${one.name} ...${one} summary=${summaries.get(one.name)} nodes=${nodes} />`)}</tbody>
     </table>`;
 }
 
 /** @param {{overview: {actors: {type: string}[], time: number}}} _ */
-export function Objects({ overview: { actors, time } }) {
+export function Objects({ overview }) {
+  const { actors, nodes, time } = overview;
+  const leader = nodes.find(({ owner }) => owner)?.id; // without one, a listing lacks the stored objects
   const { rows, problem, buttons } = usePages(after => objectsAfter(after, actors.map(({ type }) => type)), '',
-    Math.floor(time / REFRESH_MS));
+    [Math.floor(time / REFRESH_MS), leader, nodes.length].join());
   return html`
     <section class="objects">
       <header><h2>Objects</h2><span class="soft">by name</span></header>
-      ${rows?.length > 0 && html`<${ObjectTable} objects=${rows} />`}
-      ${rows?.length === 0 && html`<p class="none soft">There are no named objects to show.</p>`}
+      ${rows?.length > 0 && html`<${ObjectTable} objects=${rows} overview=${overview} />`}
+      ${rows?.length === 0 && leader && html`<p class="none soft">There are no named objects to show.</p>`}
+      ${!leader && html`<p class="none soft">Some objects are not listed until the cluster has a leader.</p>`}
       ${problem && html`<p class="none soft">${plain(problem)}</p>`}
       ${buttons}
     </section>`;

@@ -2,8 +2,10 @@
 import { lookFor } from './address.js';
 import { cut, parse, readable } from './exact.js';
 import { exactly } from './host.js';
+import { useSummaries } from './hosting.js';
 import { ObjectName, objectAddress, plain } from './names.js';
-import { html, useEffect, useRef, useState } from './preact.js';
+import { OF_FIELDS, ownFields } from './own-fields.js';
+import { html, useEffect, useMemo, useRef, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 50;
@@ -19,8 +21,11 @@ const isSortable = (name, found) => /^[\p{L}\d_]+$/u.test(name)
 
 const isNumeric = (name, found) => found.every(({ cells }) => /^(-?[\d.]+|null)$/.test(cells.get(name) ?? 'null'));
 
-const rowOf = stored => ({ actor: JSON.parse(stored.get('actor')),
-  cells: new Map([...stored.get('state')].map(([name, value]) => [name, cut(readable(value), LONGEST_CELL)])) });
+function rowOf(stored, isPerKey) {
+  const state = isPerKey && stored.get('version') === OF_FIELDS ? ownFields(stored.get('state')) : stored.get('state');
+  return { actor: JSON.parse(stored.get('actor')),
+    cells: new Map([...state].map(([name, value]) => [name, cut(readable(value), LONGEST_CELL)])) };
+}
 
 /** Without an order, the host stops at the first matches. With one, it needs an index or reads every state. */
 async function pageOf(prefix, { where, order }, after, limit) {
@@ -48,7 +53,7 @@ function useSearch(prefix, asked) {
         if (outdated) {
           return;
         }
-        found.push(...page.get('states').map(rowOf));
+        found.push(...page.get('states'));
         next = JSON.parse(page.get('next'));
         setKnown({ found, next, runs: next !== null && found.length < PAGE, order: asked.order,
           cost: asked.order && costOf(page) });
@@ -92,8 +97,8 @@ function askedBy(query) {
   return query ? { query, text, where: conditionsIn(text), order: parts.get('order'), after: '' } : null;
 }
 
-/** @param {{prefix: string, query: ?string}} _ the prefix is TYPE/, and perhaps the beginning of the keys */
-export function StateSearch({ prefix, query }) {
+/** @param {{prefix: string, query: ?string, time: number}} _ the prefix is TYPE/, and perhaps how the keys begin */
+export function StateSearch({ prefix, query, time }) {
   const [asked, setAsked] = useState(() => askedBy(query));
   const [text, setText] = useState(asked?.text ?? '');
   const shown = useRef(query);
@@ -110,6 +115,9 @@ export function StateSearch({ prefix, query }) {
     lookFor('find', prefix, shown.current);
   };
   const { found, next, runs, problem, order, cost } = useSearch(prefix, asked) ?? {};
+  const type = prefix.replace(/\/.*/s, '/');
+  const isPerKey = useSummaries([type], time).get(type)?.kind === 'per_key';
+  const rows = useMemo(() => found?.map(one => rowOf(one, isPerKey)), [found, found?.length, isPerKey]);
   const onSubmit = event => {
     event.preventDefault();
     ask({ where: text });
@@ -130,6 +138,6 @@ export function StateSearch({ prefix, query }) {
       </form>
       ${problem && html`<p class="none alarm" role="alert">${plain(problem)}</p>`}
       ${found?.length > 0 && html`
-        <${Results} found=${found} order=${order} onSort=${by => ask({ where: asked.text, order: by })} />`}
+        <${Results} found=${rows} order=${order} onSort=${by => ask({ where: asked.text, order: by })} />`}
     </section>`;
 }

@@ -1,9 +1,11 @@
 /** The state of one actor as it changes, and the form that edits it. */
 import { Ask } from './act.js';
+import { StoredForm } from './contents.js';
 import { ActorEntries } from './entries.js';
 import { compact, cut, differences, indented, parse, readable, withChanges } from './exact.js';
 import { actorAddress, exactly } from './host.js';
 import { ObjectName, plain } from './names.js';
+import { OF_FIELDS, ownFields } from './own-fields.js';
 import { html, useContext, useEffect, useRef, useState } from './preact.js';
 import { counted } from './words.js';
 
@@ -118,19 +120,23 @@ function Editor({ name, now, onClose }) {
 }
 
 /**
- * @param {{name: string, time: number, isSure: boolean}} _ without `isSure`, the name may not be that of an actor. The
- *     permission to mend goes by the actor, so the host is left to refuse
+ * @param {{name: string, time: number, isSure: boolean, isPerKey: boolean}} _ without `isSure`, the name may not be
+ *     that of an actor. The permission to mend goes by the actor, so the host is left to refuse
  */
-export function ActorState({ name, time, isSure }) {
+export function ActorState({ name, time, isSure, isPerKey }) {
   const { now, problem } = useStored(name, time);
   const [edits, setEdits] = useState(false);
+  const [showsStored, setShowsStored] = useState(false);
+  const hasFields = isPerKey && now?.state && now.version === OF_FIELDS;
+  const shown = hasFields && !showsStored ? ownFields(now.state) : now?.state;
   return (isSure || now) && html`
     <div class="state">
       <h3>State ${now?.state && html`<small class="soft">version ${now.version}, number ${now.number}</small>`}</h3>
       ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
       ${now && !now.state && html`<p class="soft">It has no stored state.</p>`}
-      ${now?.state && html`<dl>${[...now.state].map(([key, value]) => html`
+      ${shown && html`<dl>${[...shown].map(([key, value]) => html`
         <dt><bdi>${plain(key)}</bdi></dt><dd class="json">${cut(readable(value), LONGEST_PART)}</dd>`)}</dl>`}
+      ${hasFields && html`<${StoredForm} isOn=${showsStored} onChange=${setShowsStored} />`}
       ${edits ? html`<${Editor} name=${name} now=${now} onClose=${() => setEdits(false)} />` : now?.state
         && html`<div class="acts"><button class="act" onClick=${() => setEdits(true)}>Edit</button></div>`}
     </div>
