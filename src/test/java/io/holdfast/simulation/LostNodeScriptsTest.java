@@ -117,6 +117,8 @@ class LostNodeScriptsTest {
       SimulatedHost lost = cluster.follower();
       kill(cluster, lost);
       assertThat(onlyFinding(cluster, cluster.leader())).contains("Nothing that the journal keeps is lost");
+      assertThat(overview(cluster, cluster.leader()).lately()).map(Overview.Event::text)
+          .containsOnlyOnce("Node " + address(lost) + " has left the cluster.");
 
       cluster.world.await("the removal", cluster.command(cluster.leader(), "cluster_remove", Value.of(address(lost))));
       cluster.world.run(2_000);

@@ -26,6 +26,7 @@ import io.holdfast.object.monitor.ObjectsInUse;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.BackupStatus;
 import io.holdfast.overview.Client;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.History;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.NodeView;
@@ -255,7 +256,9 @@ public final class HostOverview {
    * caller has waited for long. A deadlock is noted by the host of its first object.
    */
   private Future<List<Stuck>> stuckAt(NodeView view) {
-    List<Stuck> own = new OverviewBuilder(List.of(view), options.getStuck()).stuck();
+    // Every voter misses a lost one, and one note of that is enough.
+    List<Stuck> own = new OverviewBuilder(List.of(view), options.getStuck()).stuck().stream()
+        .filter(one -> view.node().owner() || Finding.of(one) != Finding.NODE_LEFT).toList();
     long longMs = Math.min(options.getStuck().deadlockMs(), options.getStuck().silentMs());
     if (!directory.layout().isDivided() || view.objects().stream().flatMap(object -> object.who().waiting().stream())
         .noneMatch(wait -> wait.blocked() && wait.waitedMs() >= longMs)) {
