@@ -6,6 +6,7 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -101,6 +102,10 @@ class BackgroundChangesTest {
       return ++count;
     }
 
+    public void fill(int bytes) {
+      items.add("x".repeat(bytes));
+    }
+
     public Future<Integer> addLater() {
       return context.owner().timer(1, TimeUnit.MILLISECONDS).map(fired -> add());
     }
@@ -151,7 +156,7 @@ class BackgroundChangesTest {
       verticle = SharedVerticle.durable(name, Counter.class, () -> {
         made.incrementAndGet();
         return instance = hasForm ? new FormCounter() : new Counter();
-      }, "get", "add", "addLater", "addAndHang", "hang").reading("get", "hang");
+      }, "get", "add", "addLater", "addAndHang", "hang", "fill").reading("get", "hang");
       options = new DeploymentOptions().setThreadingModel(model);
     }
 
@@ -303,12 +308,39 @@ class BackgroundChangesTest {
   }
 
   @Test
+  void aTimerMayGrowAFullStateThatCallsMayNot() {
+    List<Subject> all = deployed();
+    all.forEach(one -> await(objects.call(one.name, "fill", (1 << 20) - 1_000)));
+    all.forEach(one -> one.instance.context.runOnContext(there -> one.instance.fill(2_000)));
+    untilWritten(all, 3);
+    for (Subject one : all) {
+      assertThat(one.call("add")).as(one.name).isEqualTo(Value.of(1));
+      assertThat(failureOf(objects.call(one.name, "fill", 1))).isInstanceOf(TooLarge.class);
+      assertThat(one.stored()).isEqualTo(Value.of(1));
+      assertThat(one.instance.items).hasSize(2);
+    }
+  }
+
+  /** The second change comes too soon for a comparison of its own, and would be made again by the next instance. */
+  @Test
+  void aCallThatIsRefusedForItsSizeTakesNoChangeOfATimerWithIt() {
+    for (Subject one : deployed()) {
+      await(objects.call(one.name, "fill", (1 << 20) - 1_000));
+      one.instance.context.runOnContext(there -> one.instance.add());
+      untilWritten(List.of(one), 3);
+      await(Future.future(done -> one.instance.context.runOnContext(there -> done.complete(one.instance.add()))));
+      assertThat(failureOf(objects.call(one.name, "fill", 2_000))).isInstanceOf(TooLarge.class);
+      assertThat(one.call("get")).as(one.name).isEqualTo(Value.of(2));
+    }
+  }
+
+  @Test
   void aStateThatCannotBeStoredIsShownToTheOperatorAndKeptUntilItCan() {
     try (LogLines losses = new LogLines(Losses.class).quiet()) {
       List<Subject> all = deployed();
       all.forEach(one -> one.instance.context.runOnContext(there -> {
         one.instance.add();
-        one.instance.items.add("x".repeat(1 << 20));
+        one.instance.fill(2 << 20);
       }));
       until("the log has each", () -> losses.messages().size() == all.size());
       assertThat(losses.messages()).allMatch(line -> line.contains("A change outside a call") && line.contains("JSON"));

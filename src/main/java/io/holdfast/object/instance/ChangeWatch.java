@@ -121,6 +121,22 @@ final class ChangeWatch extends IdleRounds.Member {
 
   // ---------------------------------------------------------------- calls
 
+  /**
+   * Where the methods run, before one that may be refused. Otherwise the latest changes of timers would be taken back
+   * with that call.
+   */
+  void compareBeforeWrite() {
+    if (isStopped || !hasThreads && !activity.mayHaveRun()) {
+      return;
+    }
+    Comparison found = read();
+    if (isOnLoop) {
+      take(found, hasRead);
+    } else {
+      host.run(() -> take(found, hasRead)); // it reaches the object before the call's result does
+    }
+  }
+
   /** Runs a method that may change the state, and reads that state before the result counts. */
   Object write(MethodRun method, BooleanSupplier isAborted) {
     isWriting.lazySet(true);

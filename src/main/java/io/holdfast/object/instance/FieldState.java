@@ -72,7 +72,7 @@ final class FieldState extends InstanceState {
   @Override
   DictValue changed() {
     try {
-      fields.limitTo(limit.getAsInt());
+      fields.limitTo(mostBytes());
       return fields.changed();
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       throw cannotBeStored(e);

@@ -64,7 +64,7 @@ final class FormState extends InstanceState {
       return null;
     }
     try {
-      known = form.requireStorable(state, limit.getAsInt(), known);
+      known = form.requireStorable(state, mostBytes(), known);
     } catch (TooLarge large) {
       throw new TooLarge(large.getMessage() + waysOut);
     }

@@ -40,6 +40,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
   ReferenceScope scope = ReferenceScope.NONE;
   /** The most bytes of JSON that a change may leave. It does not apply to a stored state that is taken. */
   volatile IntSupplier limit = () -> StateModel.MOST_BYTES;
+  /** The same for a change that no call has made, if that may leave more. */
+  volatile IntSupplier limitWithoutCall = () -> 0;
+  private boolean isComparing;
+  private int bytesWithoutCall; // as the latest such change has left them, until a call changes the state
   /** Ends the message about a state that is too large. */
   String waysOut = "";
 
@@ -52,6 +56,11 @@ abstract sealed class InstanceState permits FormState, FieldState {
   }
 
   abstract long version();
+
+  /** The limit for the state that is being read. A call need not shrink what has grown without it. */
+  final int mostBytes() {
+    return Math.max(limit.getAsInt(), isComparing ? limitWithoutCall.getAsInt() : bytesWithoutCall);
+  }
 
   /**
    * Reads the state of a new object.
@@ -135,7 +144,14 @@ abstract sealed class InstanceState permits FormState, FieldState {
   /** As {@link #changedWithoutCall}, in the scope of the state. */
   final DictValue compare() {
     wasRaced = false;
-    DictValue changed = scope.apply(this::changedWithoutCall);
+    isComparing = true;
+    DictValue changed;
+    try {
+      changed = scope.apply(this::changedWithoutCall);
+    } finally {
+      isComparing = false;
+    }
+    bytesWithoutCall = changed == null ? bytesWithoutCall : StateSize.of(changed);
     afterRead.run();
     review();
     return changed;
@@ -167,6 +183,7 @@ abstract sealed class InstanceState permits FormState, FieldState {
   private Look lookInScope(boolean mayRepeat) {
     try {
       Look found = new Look(changed(), null, null);
+      bytesWithoutCall = found.changed == null ? bytesWithoutCall : 0;
       afterRead.run();
       if (beforeLook != null) {
         review();

@@ -284,6 +284,7 @@ public final class StandingInstance extends DescribedInstance {
       if (state != null) {
         measure(unstored != null ? unstored : kept.whole());
         state.limit = () -> Math.max(limit(), size.bytes());
+        state.limitWithoutCall = () -> StateSize.limitWithoutCall(limit(), host().journal());
         deployed.notes.tellFields(state);
         watch = new ChangeWatch(host(), state, activity, recipes.rounds, deployed.notes, this::found,
             StandingInstance.this::reportUnstored);
@@ -575,6 +576,9 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     Life own = life;
+    if (!onWorker && mayBeRefused(operation)) {
+      own.watch.compareBeforeWrite();
+    }
     Object result = own.watch == null || operation.reads() ? super.perform(operation, arguments)
         : own.watch.write(() -> super.perform(operation, arguments), () -> own.abortion != null);
     if (state != null && operation.plain().returnsReference()) {
@@ -594,10 +598,17 @@ public final class StandingInstance extends DescribedInstance {
   Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
     Callable<Object> run = super.step(operation, target, arguments, scope);
     ChangeWatch watch = life.watch;
-    return watch == null || !operation.reads() ? run : () -> {
-      watch.readRuns();
+    Runnable first = mayBeRefused(operation) ? watch::compareBeforeWrite
+        : watch != null && operation.reads() ? watch::readRuns : null;
+    return first == null ? run : () -> {
+      first.run();
       return run.call();
     };
+  }
+
+  /** Comparing before every call would read each state twice, so only a nearly full object does. */
+  private boolean mayBeRefused(OperationModel operation) {
+    return life.watch != null && !operation.reads() && size.isNear(limit());
   }
 
   private static Object withoutChild(Life own, OperationModel operation, Object result) {

@@ -38,12 +38,17 @@ public final class StateSize {
         : Math.min(LARGEST, limits.getDurableBytes());
   }
 
+  /** A timer cannot be refused: it has had its effects, and would have them again. So it may add a quarter. */
+  static int limitWithoutCall(int limit, Journal journal) {
+    return journal.protocol() < StateEdited.PROTOCOL ? limit : Math.min(LARGEST, limit + limit / 4);
+  }
+
   /** The limit while an instance takes this state. It must open on every host, also if the class has new fields. */
   static int toOpen(DictValue stored) {
     return of(stored) + StateModel.MOST_BYTES;
   }
 
-  private static int of(DictValue state) {
+  static int of(DictValue state) {
     byte[] json = StateJson.kept(state, 0);
     return (json != null ? json : PlainJson.toBytes(state)).length;
   }
