@@ -115,8 +115,11 @@ class OperatorScriptsTest {
       cluster.hosts().stream().filter(SimulatedHost::runs).forEach(at -> assertThat(at.host().notReady()).isEmpty());
       Overview overview = ask(cluster, cluster.withoutVote(), "overview");
       assertThat(overview.partitions()).contains(PARTITIONS);
-      assertThat(overview.stuck()).singleElement().extracting(Stuck::text).asString().startsWith("Partition")
-          .contains("no quorum");
+      List<String> findings = overview.stuck().stream().map(Stuck::text).toList();
+      assertThat(findings.get(0)).startsWith("Partition").contains("no quorum");
+      assertThat(findings.subList(1, findings.size())).map(text -> text.split(" has left the cluster")[0])
+          .containsExactlyInAnyOrderElementsOf(
+              loss.hosts().stream().map(id -> "Node machine-" + id + ":7880").toList());
     });
   }
 
