@@ -11,7 +11,7 @@ import threading
 import types
 import unittest
 from concurrent.futures import Future, ThreadPoolExecutor
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any, Iterator
 from unittest import mock
@@ -47,7 +47,8 @@ class ClientsTest(unittest.TestCase):
         cls.addClassCleanup(private.shutdown)
         cls.m = holdfast.Manager(private._host.bridge, private._host.key)
         cls.addClassCleanup(cls.m.shutdown)
-        cls.m.run_actors(page.Tender, page.Chat, page.Address, page.User, page.Account, page.Subscription)
+        cls.m.run_actors(page.Tender, page.Chat, page.Expense, page.Address, page.User,
+                         page.Account, page.Subscription)
 
     def run_client(self, name: str, **given: Any) -> dict[str, Any]:
         variables = dict(vars(page), m=self.m, **given)
@@ -55,7 +56,7 @@ class ClientsTest(unittest.TestCase):
         return variables
 
     def test_each_client_of_the_page_has_a_test(self) -> None:
-        self.assertEqual(["tender", "chat", "user", "account", "report"], list(CLIENTS))
+        self.assertEqual(["tender", "chat", "expense", "user", "account", "report"], list(CLIENTS))
 
     def test_a_client_gets_the_prices_of_all_suppliers(self) -> None:
         closed, together = self.m.named("closed-tenders").Queue(), threading.Barrier(2)
@@ -83,6 +84,11 @@ class ClientsTest(unittest.TestCase):
         with own_code("model", model):
             self.assertEqual("done", self.run_client("chat", show=show)["reply"].status)
         self.assertEqual(("Why", {"Why not?"}), (shown[0], set(shown[1:])))
+
+    def test_a_client_approves_an_expense(self) -> None:
+        payouts = self.m.named("payouts").Queue()
+        self.assertEqual("approved", self.run_client("expense")["status"])
+        self.assertEqual("42", payouts.get(timeout=60))
 
     def test_a_client_gets_an_address(self) -> None:
         self.assertEqual("ann@example.org", self.run_client("user")["email"])
@@ -224,3 +230,25 @@ class ChatTest(unittest.TestCase):
         self.failures = 3
         self.kit.actor.prompt("one")
         self.assertEqual("failed", self.kit.advance(60).actor.reply().status)
+
+
+class ExpenseTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.kit = ActorKit(page.Expense, 42)
+        self.assertEqual("new", self.kit.actor.decide(True))
+        self.kit.actor.submit()
+        self.kit.restart().advance(timedelta(hours=71))
+
+    def test_the_first_decision_stays_and_is_paid_once(self) -> None:
+        self.kit.actor.decide(True)
+        self.kit.advance(timedelta(days=1))
+        self.assertEqual(("approved", "approved"), (self.kit.actor.decide(False), self.kit.actor.decide(True)))
+        self.assertEqual([Message("payouts", "put", ["42"])], self.kit.sent)
+
+    def test_a_rejected_expense_is_not_paid(self) -> None:
+        self.assertEqual(("rejected", []), (self.kit.actor.decide(False), self.kit.sent))
+
+    def test_a_late_approval_learns_that_the_expense_has_expired(self) -> None:
+        self.kit.actor.submit()
+        self.assertEqual("expired", self.kit.advance(timedelta(hours=1)).actor.decide(True))
+        self.assertEqual(([], []), (self.kit.sent, self.kit.failed))

@@ -42,6 +42,13 @@ class GuaranteesPageTest extends ContractHost {
         DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () -> run(each, entrance))));
   }
 
+  @TestFactory
+  Stream<DynamicTest> theRulesWithoutAnExampleHoldThroughEveryEntrance() throws IOException {
+    return ContractCase.read("further", Files.readString(Path.of("src/test/resources/guarantees.json"))).stream()
+        .flatMap(each -> entrancesOf(each).map(entrance ->
+            DynamicTest.dynamicTest(each.name() + " [" + entrance + "]", () -> run(each, entrance))));
+  }
+
   @Test
   void everyGuaranteeHasALink() {
     assertThat(LINK.matcher(page()).results().map(found -> found.group(1)).toList())

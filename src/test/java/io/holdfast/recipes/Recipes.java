@@ -159,6 +159,51 @@ final class Recipes {
     }
   }
 
+  @SharedType("expense")
+  @StateVersion(1)
+  public interface Expense {
+    enum Status { NEW, PENDING, APPROVED, REJECTED, EXPIRED }
+
+    Future<Void> submit();
+
+    Future<Status> decide(boolean approved);
+
+    @Internal Future<Status> end(Status status);
+  }
+
+  @Strict
+  @StateVersion(1)
+  public static class ExpenseActor extends Actor<ExpenseActor.State> implements Expense {
+    public record State(Status status) {}
+
+    @Override protected State initial() {
+      return new State(Status.NEW);
+    }
+
+    @Override public Future<Void> submit() {
+      if (state().status() == Status.NEW) {
+        setState(new State(Status.PENDING));
+        remind("deadline", Duration.ofDays(3), Expense::end, Status.EXPIRED);
+      }
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Status> decide(boolean approved) {
+      return end(approved ? Status.APPROVED : Status.REJECTED);
+    }
+
+    @Override public Future<Status> end(Status status) {
+      if (state().status() == Status.PENDING) {
+        setState(new State(status));
+        cancelReminder("deadline");
+        if (status == Status.APPROVED) {
+          send(ObjectCall.of("payouts", "put", key()));
+        }
+      }
+      return Future.succeededFuture(state().status());
+    }
+  }
+
   @SharedType("address")
   @StateVersion(1)
   public interface Address {

@@ -23,6 +23,8 @@ import io.holdfast.recipes.Recipes.AddressActor;
 import io.holdfast.recipes.Recipes.Assistant;
 import io.holdfast.recipes.Recipes.Chat;
 import io.holdfast.recipes.Recipes.ChatActor;
+import io.holdfast.recipes.Recipes.Expense;
+import io.holdfast.recipes.Recipes.ExpenseActor;
 import io.holdfast.recipes.Recipes.ModelAssistant;
 import io.holdfast.recipes.Recipes.Subscription;
 import io.holdfast.recipes.Recipes.SubscriptionActor;
@@ -81,7 +83,7 @@ class RecipesPageTest {
   @BeforeAll
   static void startHost() {
     vertx = Vertx.vertx();
-    vertx.deployVerticle(Actors.of(TenderActor.class, ChatActor.class,
+    vertx.deployVerticle(Actors.of(TenderActor.class, ChatActor.class, ExpenseActor.class,
             AddressActor.class, UserActor.class, AccountActor.class, SubscriptionActor.class)
         .withTasks(Suppliers.class, supplier -> Future.succeededFuture(100L * supplier.length()))
         .withTasks(Assistant.class, new ModelAssistant(question ->
@@ -99,7 +101,7 @@ class RecipesPageTest {
     String tested = unindented(Files.readString(HERE.resolve("Recipes.java"))
         + Files.readString(HERE.resolve("RecipesPageTest.java")));
     assertThat(BLOCK.matcher(Files.readString(Path.of("docs/recipes.md"))).results().map(block -> block.group(1)))
-        .hasSize(12).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
+        .hasSize(14).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
             .as("this package has the block%n%s", block).isTrue());
   }
 
@@ -212,6 +214,47 @@ class RecipesPageTest {
     ActorKit<Chat> kit = chatThatFails(3);
     kit.actor().prompt("one").await();
     assertThat(kit.advance(Duration.ofMinutes(1)).actor().reply().await().status()).isEqualTo(Chat.Status.FAILED);
+  }
+
+  @Test
+  void aClientApprovesAnExpense() {
+    Expense expense = objects.actor(Expense.class, "42");
+    Future<Expense.Status> status = expense.submit().compose(submitted -> expense.decide(true));
+
+    assertThat(status.await()).isEqualTo(Expense.Status.APPROVED);
+  }
+
+  private static ActorKit<Expense> submitted() {
+    ActorKit<Expense> kit = ActorKit.of(ExpenseActor.class, "42");
+    assertThat(kit.actor().decide(true).await()).isEqualTo(Expense.Status.NEW);
+    kit.actor().submit().await();
+    return kit.restart().advance(Duration.ofHours(71));
+  }
+
+  @Test
+  void theFirstDecisionStaysAndIsPaidOnce() {
+    ActorKit<Expense> kit = submitted();
+    kit.actor().decide(true).await();
+    assertThat(kit.reminders()).isEmpty();
+    assertThat(kit.advance(Duration.ofDays(1)).actor().decide(false).await()).isEqualTo(Expense.Status.APPROVED);
+    assertThat(kit.actor().decide(true).await()).isEqualTo(Expense.Status.APPROVED);
+    assertThat(kit.sent()).containsExactly(ObjectCall.of("payouts", "put", "42"));
+  }
+
+  @Test
+  void aRejectedExpenseIsNotPaid() {
+    ActorKit<Expense> kit = submitted();
+    assertThat(kit.actor().decide(false).await()).isEqualTo(Expense.Status.REJECTED);
+    assertThat(kit.sent()).isEmpty();
+  }
+
+  @Test
+  void aLateApprovalLearnsThatTheExpenseHasExpired() {
+    ActorKit<Expense> kit = submitted();
+    kit.actor().submit().await();
+    assertThat(kit.advance(Duration.ofHours(1)).actor().decide(true).await()).isEqualTo(Expense.Status.EXPIRED);
+    assertThat(kit.sent()).isEmpty();
+    assertThat(kit.failed()).isEmpty();
   }
 
   @Test

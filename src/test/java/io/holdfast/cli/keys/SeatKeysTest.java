@@ -1,6 +1,7 @@
 package io.holdfast.cli.keys;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -64,5 +65,15 @@ class SeatKeysTest extends HostPerTest {
     assertThat(await(free.next("display", 100, Wait.forever())).messages()).containsExactly("A1");
     assertThat(await(objects.call("seat/A1", "hold", "bob", 3600))).isEqualTo(Value.of(true));
     assertThat(await(objects.call("seat/A1", "hold", "eve", 3600))).isEqualTo(Value.of(false));
+  }
+
+  @Test
+  void aHoldThatCannotBeScheduledIsTakenBack() {
+    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, key -> new Seat(objects, key))));
+    await(objects.counter("expiry").get()); // so the name is no schedule
+
+    failureOf(objects.call("seat/A1", "hold", "ann", 3600));
+    await(objects.call("expiry", "drop"));
+    assertThat(await(objects.call("seat/A1", "hold", "bob", 3600))).isEqualTo(Value.of(true));
   }
 }
