@@ -22,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class SocketLoan {
   /** The JDK keeps a buffer for each thread, as large as the most that the thread has written at once. */
-  static final int MOST_BYTES = 8 << 10;
+  private static final int MOST_BYTES = 8 << 10;
   private static final LentCall UNUSED = new LentCall(null, 0);
 
   /** The call that has used a loan. It may have reached the host. */
