@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,17 +126,19 @@ class CallersOwnWritesTest extends BridgeHost {
     assertThat(await(queue.get(Wait.none()))).isEqualTo("after it");
   }
 
+  /** Only the order of the frames is promised: the host may still serve a call whose cancellation it has queued. */
   @Test
-  void aCallDoesNotOvertakeACancellation() {
+  void aCallIsNotWrittenAheadOfACancellation() throws ReflectiveOperationException {
     Promise<Void> signal = Promise.promise();
     Future<String> givenUp = objects.cancelledBy(queue, signal.future()).get(Wait.forever());
     await(queue.size());
     holdLoopWithLoan();
     signal.complete();
-    queue.putNowait("for the next");
+    Future<Long> later = counter.add();
+    assertThat((AtomicReference<?>) field(field(field(path, "calls"), "loan"), "used")).hasNullValue();
     loopGoesOn.release();
     assertThat(failureOf(givenUp)).isInstanceOf(Cancelled.class);
-    assertThat(await(queue.get(Wait.none()))).isEqualTo("for the next");
+    assertThat(await(later)).isOne();
   }
 
   @Test
