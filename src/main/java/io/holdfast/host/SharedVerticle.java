@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.StateForm;
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.ObjectDeployment;
@@ -140,40 +141,74 @@ public final class SharedVerticle implements Deployable {
   }
 
   /**
-   * Returns a durable object that does not store these fields, as if they were transient.
+   * Returns a durable object that does not store these fields. Each is a dependency, or may start afresh: after a
+   * restart, it has what the factory gives it. A static field that can change must be named here, too.
    *
    * @param fields the name of a field of the instance's class, or {@code Class.field} for any class in the state
    * @throws IllegalStateException for any other kind of object
    */
   public SharedVerticle without(String... fields) {
-    Recipe own = requireFields("without");
-    return new SharedVerticle(rules, own.withWithout(with(own.without(), fields)));
+    return declaring(Declaration.WITHOUT, fields);
   }
 
   /**
    * Returns a durable object that stores only these fields. The other fields of their classes come from the factory,
-   * as if they were transient. A class of which no field is named stores all its fields.
+   * as with {@link #without}. A class of which no field is named stores all its fields.
    *
    * @param fields as for {@link #without}
    * @throws IllegalArgumentException if no field is given
    * @throws IllegalStateException for any other kind of object
    */
   public SharedVerticle only(String... fields) {
-    Recipe own = requireFields("only");
+    SharedVerticle declared = declaring(Declaration.ONLY, fields);
     if (fields.length == 0) {
       throw new IllegalArgumentException("only() names no field; name at least one, or deploy a singleton");
     }
-    return new SharedVerticle(rules, own.withOnly(with(own.only(), fields)));
+    return declared;
   }
 
-  private Recipe requireFields(String option) {
-    return recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException(option + "() is for "
-        + "durable objects, because no others store their fields; leave it out"));
+  /**
+   * Returns a durable object for which these fields are state, and come back as they were stored. Name a field here
+   * when Holdfast cannot tell, as for a repository that the factory was handed.
+   *
+   * @param fields as for {@link #without}
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle storing(String... fields) {
+    return declaring(Declaration.STORING, fields);
+  }
+
+  /**
+   * Returns a durable object whose {@link #afterRestore} hook computes these fields from the others, such as a
+   * transient index, or a new total that the stored state lacks. The deployment fails if it has no hook.
+   *
+   * @param fields as for {@link #without}
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle rebuilding(String... fields) {
+    return declaring(Declaration.REBUILDING, fields);
+  }
+
+  /**
+   * Returns a durable object whose class has given up these fields, and has not renamed them. Their stored values are
+   * kept for a rollback, but no longer read.
+   *
+   * @param fields their former names, as for {@link #without}
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle retired(String... fields) {
+    return declaring(Declaration.RETIRED, fields);
+  }
+
+  private SharedVerticle declaring(Declaration declaration, String[] fields) {
+    Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException(declaration.method()
+        + "() is for durable objects, because no others store their fields; leave it out"));
+    return new SharedVerticle(rules, own.withFields(own.fields().with(declaration, fields)));
   }
 
   /**
    * Returns a durable object or singleton that runs this hook on each new instance, when that has its stored state and
-   * before its first call. Start timers and rebuild transient fields there:
+   * before its first call. Start timers there, and compute the fields that {@link #rebuilding} names:
    * {@code durable("auctions", Auctions.class, factory).afterRestore(Auctions.class, Auctions::startTimers)}.
    *
    * <p>The hook also runs for a new object, but never in {@code holdfast preflight}. It runs where the methods run, and

@@ -198,7 +198,7 @@ final class KitInstance implements AutoCloseable {
   }
 
   private FieldPicture picture() {
-    FieldChoice choice = new FieldChoice(recipe.without(), recipe.only());
+    FieldChoice choice = recipe.fields();
     Class<?> root = trial.instance().getClass();
     return FieldPicture.of(trial.instance(),
         (field, owner, path) -> trial.leftOut().contains(path) || choice.leavesOut(field, owner, root));

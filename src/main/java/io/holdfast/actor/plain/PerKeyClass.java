@@ -13,7 +13,6 @@ import io.holdfast.model.Call;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.model.binding.schemas.ClassRevision;
-import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.model.fields.FieldSchema;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
@@ -100,7 +99,7 @@ public final class PerKeyClass implements ActorClass {
   private ClassSchema describeStates() {
     DictValue described = recipe.hasForm() ? (DictValue) new CallSchemas().ofState(recipe.declaredForm()
         .<Class<?>>map(StateModel::record).orElse(Map.class))
-        : FieldSchema.of(recipe.type(), new FieldChoice(recipe.without(), recipe.only()));
+        : FieldSchema.of(recipe.type(), recipe.fields());
     Map<Value, Value> document = new LinkedHashMap<>(described.entries());
     document.putAll(DictValue.of("version", revision.version(), "strict", true, "x-fields", !recipe.hasForm())
         .entries());

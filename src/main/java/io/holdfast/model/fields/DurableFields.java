@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.fields.FieldLayout.Refused;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.EncodedEntries;
@@ -36,7 +37,7 @@ public final class DurableFields {
 
   /** As below, for a deployment that only leaves these fields out. */
   public DurableFields(Object instance, Set<String> without) {
-    this(instance, new FieldChoice(without, Set.of()));
+    this(instance, FieldChoice.NONE.with(Declaration.WITHOUT, without.toArray(String[]::new)));
   }
 
   /**
@@ -55,8 +56,8 @@ public final class DurableFields {
     beans = choice.beans();
     constructors = new NestedConstructors(layouts);
     made = new FactoryObjects(instance, layouts, beans, null);
-    requireFields(instance.getClass(), choice.without(), "without()");
-    requireFields(instance.getClass(), choice.only(), "only()");
+    requireFields(instance.getClass(), choice.named(Declaration.WITHOUT), "without()");
+    requireFields(instance.getClass(), choice.named(Declaration.ONLY), "only()");
     if (made.root == null) {
       throw new UnfitField("is a " + instance.getClass().getName() + ", " + (layouts.of(instance.getClass())
           instanceof Refused refused ? refused.why() : "which cannot take a stored state") + "; keep the data in "

@@ -35,8 +35,7 @@ public final class Recipe implements Cloneable {
   private Function<String, ?> ofKey; // null unless it has an object for each key
   private Set<String> exposed = Set.of();
   private Set<String> reading = Set.of();
-  private Set<String> without = Set.of();
-  private Set<String> only = Set.of();
+  private FieldChoice fields = FieldChoice.NONE;
   private Set<Class<?>> remote = Set.of();
   private JavaType typed;
   private List<Hook<?>> hooks = List.of();
@@ -126,22 +125,13 @@ public final class Recipe implements Cloneable {
     return with(copy -> copy.reading = methods);
   }
 
-  /** The fields that are not stored. */
-  public Set<String> without() {
-    return without;
+  /** What the deployment declares about the fields. */
+  public FieldChoice fields() {
+    return fields;
   }
 
-  public Recipe withWithout(Set<String> fields) {
-    return with(copy -> copy.without = fields);
-  }
-
-  /** The only fields that are stored; empty for all. */
-  public Set<String> only() {
-    return only;
-  }
-
-  public Recipe withOnly(Set<String> fields) {
-    return with(copy -> copy.only = fields);
+  public Recipe withFields(FieldChoice choice) {
+    return with(copy -> copy.fields = choice);
   }
 
   /** Further interfaces that travel by reference. */
@@ -169,6 +159,11 @@ public final class Recipe implements Cloneable {
 
   public boolean hasHooks() {
     return !hooks.isEmpty();
+  }
+
+  /** The lambdas and method references that {@code afterRestore} was given. */
+  public List<Consumer<?>> hooks() {
+    return hooks.stream().<Consumer<?>>map(Hook::code).toList();
   }
 
   /** Adds a hook behind the earlier ones. */
@@ -263,7 +258,7 @@ public final class Recipe implements Cloneable {
 
   /** Only a second instance shows what the factory gives to all keys, so the first of each class gets a twin. */
   private FieldState fieldsOf(Object instance, StateLayouts shared) {
-    FieldState state = new FieldState(instance, new FieldChoice(without, only, hasHooks(), beans.get()),
+    FieldState state = new FieldState(instance, fields.withBeans(beans.get()),
         shared == null ? null : shared.fields);
     if (shared != null && !shared.compared.contains(instance.getClass())) {
       Object twin = newInstance();

@@ -55,7 +55,7 @@ class ContainerBeansTest {
 
     Run(Function<Ledger, Object> place, boolean knowsBeans, DictValue state, String... without) {
       bank.held = place.apply(bean);
-      fields = new DurableFields(bank, new FieldChoice(Set.of(without), Set.of(), false,
+      fields = new DurableFields(bank, FieldChoice.NONE.with(FieldChoice.Declaration.WITHOUT, without).withBeans(
           knowsBeans ? Map.of("ledger", bean, "bank", bank, "motto", "") : Map.of()));
       if (state != null) {
         fields.restore(state);

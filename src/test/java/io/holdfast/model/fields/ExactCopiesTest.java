@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was acknowledged comes back, whatever the classes in the state would say to it now. */
 class ExactCopiesTest {
-  private static final FieldChoice ALL = new FieldChoice(Set.of(), Set.of());
+  private static final FieldChoice ALL = FieldChoice.NONE;
 
   @AfterEach
   void turnTheClockBack() {

@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Where a copy may differ and the class may still be right, the author hears of it, and the call succeeds. */
 class FieldWarningsTest {
-  private static final FieldChoice PLAIN = new FieldChoice(Set.of(), Set.of());
-  private static final FieldChoice WITH_HOOK = new FieldChoice(Set.of(), Set.of(), true);
+  private static final FieldChoice PLAIN = FieldChoice.NONE;
+  private static final FieldChoice WITH_HOOK = PLAIN.with(FieldChoice.Declaration.REBUILDING, "x");
 
   static final class PriceList {
     final List<String> items;
@@ -159,7 +159,7 @@ class FieldWarningsTest {
     assertThat(warnings(Shop::new, PLAIN, calls)).singleElement().asString()
         .contains("afterRestore()", "without(\"PriceList.index\")");
     assertThat(warnings(Shop::new, WITH_HOOK, calls)).isEmpty();
-    assertThat(warnings(Shop::new, new FieldChoice(Set.of("PriceList.index"), Set.of()), calls)).isEmpty();
+    assertThat(warnings(Shop::new, PLAIN.with(FieldChoice.Declaration.WITHOUT, "PriceList.index"), calls)).isEmpty();
   }
 
   private static Set<String> afterRestore(FieldChoice choice, String json) {
@@ -298,14 +298,14 @@ class FieldWarningsTest {
   @Test
   void aDeploymentCanListTheOnlyFieldsToStore() {
     Shop shop = new Shop();
-    DurableFields fields = new DurableFields(shop, new FieldChoice(Set.of(), Set.of("lists", "PriceList.items")));
+    DurableFields fields = new DurableFields(shop, PLAIN.with(FieldChoice.Declaration.ONLY, "lists", "PriceList.items"));
     shop.lists.add(new PriceList(List.of("a")));
     shop.any = new Thread();
     shop.total++;
     assertThat(ValueJson.toText(fields.changed()))
         .isEqualTo("{\"lists\":[{\"items\":{\"@class\":\"List.of\",\"@items\":[\"a\"]}}]}");
     assertThat(fields.warnings()).isEmpty();
-    assertThatThrownBy(() -> new DurableFields(shop, new FieldChoice(Set.of(), Set.of("list"))))
+    assertThatThrownBy(() -> new DurableFields(shop, PLAIN.with(FieldChoice.Declaration.ONLY, "list")))
         .hasMessageContaining("has no field 'list'; correct the name in only()");
   }
 }
