@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.9.0</version>
+  <version>1.0.0</version>
   <packaging>jar</packaging>
   <name>Holdfast</name>
   <description>A remote shared-object host: multiprocessing.Manager rebuilt on Java and Vert.x</description>

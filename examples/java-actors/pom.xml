@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast</artifactId>
-      <version>0.9.0</version>
+      <version>1.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -112,7 +112,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.9.0
+          image: holdfast:1.0.0
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json
@@ -216,7 +216,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: backup
-          image: holdfast:0.9.0
+          image: holdfast:1.0.0
           args:
             - backup
             - run

@@ -27,7 +27,7 @@
     <dependency>
       <groupId>io.holdfast</groupId>
       <artifactId>holdfast-host</artifactId>
-      <version>0.9.0</version>
+      <version>1.0.0</version>
     </dependency>
   </dependencies>
 
