@@ -7,6 +7,7 @@ import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.DryReader;
 import io.holdfast.actor.java.JavaActorClass;
 import io.holdfast.actor.java.TaskClass;
+import io.holdfast.object.StorageNeeds;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -161,17 +162,25 @@ public final class Actors implements Deployable {
     return List.copyOf(byName.values());
   }
 
-  /** Fails as {@link #types} does. */
+  /**
+   * Fails as {@link #types} does. Also fails on a host without a journal, unless the setting {@code inMemory} is on.
+   * If such a host starts later, its start fails.
+   */
   @Override
   public Future<?> deploy(Context context) {
     ActorDeployment deployment = new ActorDeployment((ContextInternal) context);
     return context.executeBlocking(() -> Map.entry(read(deployment), readTasks(deployment)), false)
-        .onSuccess(read -> ActorClasses.of(context.owner()).add(context, read.getKey(), read.getValue()));
+        .map(read -> {
+          read.getKey().forEach(type -> StorageNeeds.of(context.owner()).add(context, type.name()));
+          ActorClasses.of(context.owner()).add(context, read.getKey(), read.getValue());
+          return null;
+        });
   }
 
   @Override
   public Future<?> undeploy(Context context) {
     ActorClasses.of(context.owner()).remove(context);
+    StorageNeeds.of(context.owner()).remove(context);
     return Future.succeededFuture();
   }
 }

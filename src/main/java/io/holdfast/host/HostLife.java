@@ -11,6 +11,7 @@ import io.holdfast.host.objects.Moves;
 import io.holdfast.host.routing.Router;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.object.Clock;
+import io.holdfast.object.StorageNeeds;
 import io.holdfast.overview.History;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
@@ -65,11 +66,8 @@ final class HostLife {
     directory = parts.directory;
     router = parts.router;
     ready.future().onSuccess(started -> HostStart.warnIfApartFromVoters(vertx, options, directory));
-    Runnable warnOfMemory = HostStart.memoryWarning(options, directory, parts.extension, ready.future());
-    stopWatchingClasses = parts.extension.classes().whenChanged(() -> {
-      parts.extension.classes().models().forEach(parts.types::notePlanning);
-      warnOfMemory.run();
-    });
+    stopWatchingClasses = parts.extension.classes().whenChanged(() ->
+        parts.extension.classes().models().forEach(parts.types::notePlanning));
     idleChore = dropIdleRegularly();
     chores = List.of(clock.every(Ledgers.SWEEP_EVERY_MS, this::sweep),
         clock.every(History.SAMPLE_EVERY_MS, parts.overview::sample), () -> idleChore.stop());
@@ -98,10 +96,19 @@ final class HostLife {
     }
     return parts.partitions.heap().watch(started.compose(connected -> parts.address.open())
             .onSuccess(joined::tryComplete).compose(open -> directory.ready()))
-        .compose(reached -> parts.extension.open())
+        .compose(reached -> {
+          refuseUnchosenMemory(options);
+          return parts.extension.open();
+        })
         // The program may yet start a host in place of one that its clients have started.
         .compose(open -> VertxHost.of(vertx).ofClients().isEmpty() ? parts.recipeObjects.open()
             : Future.succeededFuture()).map(host);
+  }
+
+  /** A node without a journal in a cluster of voters loses nothing, because the voters store the objects. */
+  private void refuseUnchosenMemory(HostOptions wanted) {
+    StorageNeeds.of(vertx).attach(() -> !isStopped && !wanted.hasChosenJournal() && !wanted.isCallsOnly()
+        && (directory.isAlone() || directory.spreadsObjects()));
   }
 
   void sayIfItWaits(Runnable withoutHosts) {
@@ -117,6 +124,7 @@ final class HostLife {
           + "other nodes; start a host with a journal before you call SharedObjects.connect"));
     }
     return OwnThreads.HOST.run(vertx, () -> {
+      refuseUnchosenMemory(wanted);
       wanted.getTypes().forEach(host::register);
       host.setLimits(wanted);
       options.adopt(wanted);

@@ -145,7 +145,7 @@ public final class HostOptions {
 
   /**
    * Sets where the changes of objects are written. For the usual case there is {@link #setData}. Give a {@link
-   * MemoryJournal} to run actors in memory without a warning.
+   * MemoryJournal} to allow durable objects, keys and actors in memory, as the setting {@code inMemory} does.
    */
   public HostOptions setJournal(Journal journal) {
     this.journal = journal;

@@ -327,11 +327,6 @@ final class HostParts implements LocalParts {
   }
 
   @Override
-  public boolean hasChosenMemory() {
-    return options.hasChosenJournal();
-  }
-
-  @Override
   public boolean isCallsOnly() {
     return options.isCallsOnly();
   }

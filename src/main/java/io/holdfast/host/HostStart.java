@@ -4,7 +4,6 @@ import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.KnownTypes;
-import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.journal.DiskJournal;
@@ -19,7 +18,6 @@ import io.vertx.core.Vertx;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,25 +100,5 @@ final class HostStart {
           + "SharedObjects.connect(vertx) before you deploy a SharedVerticle or call Host.start. To stay apart without "
           + "this warning, set inMemory, or HostOptions.setJournal(new MemoryJournal())"));
     }
-  }
-
-  /**
-   * Gives a check that warns once if actors live in memory although nobody has asked for that. A node without a journal
-   * in a cluster of voters does not warn, because the voters run the actors.
-   */
-  static Runnable memoryWarning(HostOptions options, Directory directory, OnDemandObjects extension,
-      Future<?> started) {
-    AtomicBoolean isSettled = new AtomicBoolean();
-    Runnable check = () -> {
-      if (started.succeeded() && !options.isCallsOnly() && !options.hasChosenJournal()
-          && (directory.isAlone() || directory.spreadsObjects())
-          && !extension.classes().models().isEmpty() && !isSettled.getAndSet(true)) {
-        log.warn("this host runs actors without a journal, so their states are lost when it stops. To keep them, "
-            + "deploy a HostVerticle first (see docs/verticles.md). If memory is what you want, say so with the "
-            + "setting inMemory, or with HostOptions.setJournal(new MemoryJournal())");
-      }
-    };
-    started.onSuccess(host -> check.run());
-    return check;
   }
 }

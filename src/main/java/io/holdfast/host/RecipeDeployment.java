@@ -6,6 +6,7 @@ import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.StorageNeeds;
 import io.holdfast.object.instance.CallRules;
 import io.holdfast.object.instance.LoopBlocking;
 import io.holdfast.object.instance.Recipe;
@@ -46,9 +47,13 @@ public final class RecipeDeployment {
     Function<Boolean, Map<String, Object>> beans = slot.recipes().beans();
     Recipe recipe = given.withBeans(() -> beans.apply(given.isPerKey()));
     Future<Void> deployed = recipe.isPerKey() ? OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context))
-        : OwnThreads.HOST.run(context, () -> read(recipe, context.isEventLoopContext()))
+        : OwnThreads.HOST.run(context, () -> admit(recipe, context))
             .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context)));
-    return deployed.onSuccess(added -> {
+    return deployed.andThen(outcome -> {
+      if (outcome.failed()) {
+        StorageNeeds.of(context.owner()).remove(context);
+      }
+    }).onSuccess(added -> {
       if (slot.lacksHost()) {
         int before = slot.servers();
         context.setTimer(SAY_AFTER_MS, late -> {
@@ -60,14 +65,24 @@ public final class RecipeDeployment {
     });
   }
 
+  /** Checks the class, and that the host can keep its state. Blocks. */
+  private static ObjectType admit(Recipe recipe, ContextInternal context) {
+    ObjectType type = read(recipe, context.isEventLoopContext());
+    if (recipe.hasState()) {
+      StorageNeeds.of(context.owner()).add(context, recipe.name());
+    }
+    return type;
+  }
+
   private static Void deployKeys(Recipe recipe, CallRules rules, ContextInternal context) {
-    Extension.INSTALLED.deploy(new PerKeyDeployment(recipe, rules, read(recipe, context.isEventLoopContext()).model(),
+    Extension.INSTALLED.deploy(new PerKeyDeployment(recipe, rules, admit(recipe, context).model(),
         context, () -> Host.of(context.owner()).orElseThrow(() ->
             new Unavailable("the host of this node has stopped; repeat the call")).parts.references));
     return null;
   }
 
   static Future<?> undeploy(Recipe recipe, ContextInternal context) {
+    StorageNeeds.of(context.owner()).remove(context);
     return recipe.isPerKey() ? Extension.INSTALLED.undeploy(context)
         : VertxHost.of(context.owner()).recipes().remove(recipe.name(), context);
   }

@@ -362,6 +362,9 @@ public final class SharedVerticle implements Deployable {
   /**
    * Fails with {@code WrongType} if another object has the name. A durable object or singleton also fails on a node
    * that can never run it, and if this node calls its factory at once and that fails.
+   *
+   * <p>What has a state to store fails on a host without a journal, unless the setting {@code inMemory} is on. If such
+   * a host starts later, its start fails.
    */
   @Override
   public Future<?> deploy(Context context) {

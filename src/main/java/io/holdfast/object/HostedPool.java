@@ -61,6 +61,13 @@ public abstract class HostedPool<F> extends SharedObject<F> {
     return runsActors() && turn().live().host.client().poolHost().isRollingBack(type);
   }
 
+  /** Throws if the host would keep actors of this type in memory, although its program has not said so. */
+  protected final void checkStorage(String type) {
+    if (runsActors()) {
+      turn().live().host.checkStorage(type);
+    }
+  }
+
   /** See {@link PoolHost#pausesTask}. */
   protected final boolean pausesTask(String type, String function) {
     return runsActors() && turn().live().host.client().poolHost().pausesTask(type, function);

@@ -102,6 +102,11 @@ public interface ObjectEnvironment {
     // nobody asks
   }
 
+  /** For pools: see {@link StorageNeeds#check}. */
+  default void checkStorage(String typeOfActors) {
+    // a test kit is in memory by choice
+  }
+
   /** Takes the object out of its host; completes when its name is free again. */
   Future<Void> drop();
 

@@ -488,6 +488,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
   }
 
   @Override
+  public void checkStorage(String typeOfActors) {
+    StorageNeeds.of(vertx()).check(typeOfActors);
+  }
+
+  @Override
   public ContextInternal codeContext() {
     return code;
   }

@@ -122,7 +122,7 @@ public final class HostSetup {
         .setParkedCalls(now.count(Setting.PARKED_CALLS)).setQueuedCalls(now.count(Setting.QUEUED_CALLS))
         .setIdempotencyMs(now.whole(Setting.IDEMPOTENCY)).setDurableBytes(now.count(Setting.DURABLE_BYTES));
     HostOptions options = new HostOptions();
-    if (journal.durable() || now.flag(Setting.IN_MEMORY)) { // else nobody has asked for memory, and the host warns
+    if (journal.durable() || now.flag(Setting.IN_MEMORY)) { // else nobody has asked for memory, so actors are refused
       options.setJournal(journal);
     }
     if (now.listening(Setting.BRIDGE).or(() -> now.listening(Setting.HTTP)).isPresent()) {

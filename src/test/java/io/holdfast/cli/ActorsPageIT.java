@@ -14,6 +14,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Finding;
@@ -63,7 +64,8 @@ class ActorsPageIT {
 
   @BeforeEach
   void signIn() {
-    host = await(Host.start(vertx, new HostOptions().setStuck(new Thresholds(1_000, 2_000))));
+    host = await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())
+        .setStuck(new Thresholds(1_000, 2_000))));
     deployment = await(vertx.deployVerticle(Actors.of(CartActor.class, StockActor.class)));
     objects = await(SharedObjects.connect(vertx));
     HttpEntrance http = await(HttpEntrance.start(host,

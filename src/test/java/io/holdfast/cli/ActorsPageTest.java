@@ -63,7 +63,8 @@ class ActorsPageTest {
         void theClientAddsOnceAndGetsTheErrorsOfItsTable(@org.junit.jupiter.api.io.TempDir Path data) throws Exception {
           Vertx vertx = Vertx.vertx();
           try {
-            Host host = Host.start(vertx, new HostOptions()).await();
+            Host host = Host.start(vertx, new HostOptions().setJournal(new io.holdfast.journal.MemoryJournal()))
+                .await();
             SharedObjects objects = SharedObjects.connect(vertx).await();
             assertThrows(HoldfastException.NoSuchObject.class, () -> Buy.addTea(objects, "evt_81"));
             vertx.deployVerticle(Actors.of(CartActor.class, StockActor.class)).await();

@@ -13,6 +13,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.AuthKey;
@@ -48,6 +49,9 @@ final class AnasHost implements AutoCloseable {
     UserEntry ana = UserEntry.of("ana", new UserKey(ANAS_KEY), Optional.empty()).withPermissions(List.of(permissions));
     BridgeOptions options = new BridgeOptions(SHARED_KEY.getBytes(StandardCharsets.UTF_8))
         .setAddress("127.0.0.1", 0).setUsers(new Users(UsersFile.EMPTY.with(ana)));
+    if (settings.getData() == null && !settings.getJournal().durable()) {
+      settings.setJournal(new MemoryJournal());
+    }
     bridge = await(Host.start(vertx, settings).compose(host -> Bridge.start(host, options)));
     Files.writeString(directory.resolve("ana.key"), ANAS_KEY);
   }

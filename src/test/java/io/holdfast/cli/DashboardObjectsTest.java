@@ -18,6 +18,7 @@ import io.holdfast.host.SharedVerticle;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.http.Program;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
@@ -121,7 +122,8 @@ class DashboardObjectsTest {
   @BeforeEach
   void serve() {
     Host host = await(Host.start(vertx,
-        new HostOptions().addType(ObjectType.ofPlainClass("till", Till.class, Set.of()))));
+        new HostOptions().setJournal(new MemoryJournal())
+            .addType(ObjectType.ofPlainClass("till", Till.class, Set.of()))));
     await(vertx.deployVerticle(Actors.of(LiteralsTest.KeeperActor.class)));
     for (String type : List.of("dict", "list", "set", "namespace", "value", "counter", "till")) {
       await(host.create(type, type, DictValue.of()));

@@ -15,7 +15,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
-import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -240,23 +238,11 @@ class HostVerticleTest {
     assertThat(logged("config: logLevels has no effect")).hasSize(1);
   }
 
-  @ParameterizedTest
-  @CsvSource({"default,true,1", "default,false,1", "MemoryJournal,true,0", "inMemory,false,0", "data,true,0"})
-  void actorsWithoutJournalWarnOnceUnlessMemoryWasAskedFor(String host, boolean areFirst, int warnings) {
-    if (areFirst) {
-      await(vertx.deployVerticle(Actors.of(DebtActor.class)));
-    }
-    Future<?> started = switch (host) {
-      case "default" -> SharedObjects.connect(vertx);
-      case "MemoryJournal" -> Host.start(vertx, new HostOptions().setJournal(new MemoryJournal()));
-      case "data" -> Host.start(vertx, new HostOptions().setData(directory.resolve("data")));
-      default -> deploy(vertx, config.put("inMemory", true));
-    };
-    await(started);
-    assertThat(logged("runs actors without a journal")).hasSize(areFirst ? warnings : 0);
+  @Test
+  void theSettingInMemoryAllowsActorsBeforeAndAfterTheHost() {
     await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    await(deploy(vertx, config.put("inMemory", true)));
     await(vertx.deployVerticle(Actors.of(DebtActor.class)));
-    assertThat(logged("runs actors without a journal")).hasSize(warnings);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.holdfast.cli.terminal.LiteralText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
@@ -77,7 +78,7 @@ class LiteralsTest {
   @BeforeAll
   static void serve() {
     vertx = Vertx.vertx();
-    Host host = await(Host.start(vertx, new HostOptions()));
+    Host host = await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
     await(vertx.deployVerticle(Actors.of(KeeperActor.class)));
     objects = await(SharedObjects.connect(vertx));
     address = "127.0.0.1:" + await(Bridge.start(host,

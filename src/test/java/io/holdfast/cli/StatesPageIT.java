@@ -11,6 +11,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Internal;
@@ -115,7 +116,7 @@ class StatesPageIT {
     Browser.assumeInstalled();
     browser = Browser.start(profile);
     vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions()));
+    host = await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
     await(vertx.deployVerticle(Actors.of(BillActor.class).withTasks(Bank.class, () -> {
       throw new IllegalStateException("the bank is down " + MARKUP);
     })));

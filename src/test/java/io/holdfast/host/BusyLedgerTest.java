@@ -6,6 +6,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -32,7 +33,7 @@ class BusyLedgerTest {
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final AtomicInteger booked = new AtomicInteger();
   private final AtomicInteger called = new AtomicInteger();
-  private final SharedObjects objects = Host.start(vertx, new HostOptions())
+  private final SharedObjects objects = Host.start(vertx, new HostOptions().setJournal(new MemoryJournal()))
       .compose(host -> vertx.deployVerticle(Actors.of(BooksActor.class, () -> new BooksActor(booked))))
       .compose(deployed -> SharedObjects.connect(vertx)).await();
 

@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.link.BusTransport;
-import io.holdfast.host.objects.RecipeObjects;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.server.HostVerticle;
@@ -155,11 +153,8 @@ class ConnectFirstTest {
     await(connecting, "the client");
     await(start(Start.HOST_VERTICLE, here), "this host");
 
-    try (LogLines logged = new LogLines(RecipeObjects.class)) {
-      await(here.deployVerticle(SharedVerticle.durable("visits", DeployedFromVerticleTest.Visits.class,
-          DeployedFromVerticleTest.Visits::new)), "the deployment");
-      assertThat(logged.messages()).noneMatch(line -> line.contains("is not durable"));
-    }
+    await(here.deployVerticle(SharedVerticle.durable("visits", DeployedFromVerticleTest.Visits.class,
+        DeployedFromVerticleTest.Visits::new)), "the deployment");
     assertThat(await(connecting.result().call("visits", "count"), "a call")).isEqualTo(Value.of(1));
   }
 }

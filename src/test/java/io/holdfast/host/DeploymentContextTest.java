@@ -11,6 +11,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
@@ -42,7 +43,8 @@ class DeploymentContextTest {
 
   @Closing
   private final Vertx vertx = Vertx.vertx();
-  private final SharedObjects objects = await(SharedObjects.connect(vertx));
+  private final SharedObjects objects = await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal()))
+      .compose(host -> SharedObjects.connect(vertx)));
   private final Queue<Long> timers = new ConcurrentLinkedQueue<>();
   private final Promise<String> aside = Promise.promise(); // what a factory, close() or refused() has found
 

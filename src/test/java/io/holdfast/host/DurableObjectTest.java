@@ -308,14 +308,9 @@ class DurableObjectTest {
   }
 
   @Test
-  void withoutAJournalItWarnsUnlessMemoryWasChosen() {
-    try (LogLines log = new LogLines("io.holdfast.host").quiet()) {
-      deploy(BOB);
-      restart(new HostOptions().setJournal(new MemoryJournal()));
-      assertThat(log.messages()).isEmpty();
-      restart(new HostOptions());
-      assertThat(log.messages()).singleElement().asString().contains("'bob' is not durable", "inMemory");
-    }
+  void itRunsWithoutAJournalIfMemoryWasChosen() {
+    deploy(BOB);
+    restart(new HostOptions().setJournal(new MemoryJournal()));
     assertThat(call("raise", 1)).isEqualTo(Value.of(1001));
   }
 

@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.monitor.TypeMeter;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Wait;
@@ -56,6 +57,7 @@ class MetricsTest {
 
   @BeforeEach
   void connect() {
+    await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
     objects = await(SharedObjects.connect(vertx));
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.ErrorCode;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Operation;
@@ -29,7 +30,7 @@ class ObjectsAddressTest {
 
   @BeforeEach
   void start() {
-    await(Host.start(vertx, new HostOptions()));
+    await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
   }
 
   private Object request(String address, String object, JsonObject body) {

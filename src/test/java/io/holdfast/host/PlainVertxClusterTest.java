@@ -12,6 +12,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
@@ -94,7 +95,8 @@ class PlainVertxClusterTest {
       assertThat(log.messages().get(0)).contains("waits for a host that leads", "call Host.start");
 
       Vertx leader = nodes.add();
-      await(leader.deployVerticle(Actors.of(Shop.StockActor.class)).compose(id -> share(leader, "bob")), "a host");
+      await(leader.deployVerticle(Actors.of(Shop.StockActor.class))
+          .compose(id -> Host.start(leader, new HostOptions().setJournal(new MemoryJournal()))), "a host");
       await(await(client, "the client").actor(Shop.Stock.class, "tea").reserve("", 2), "a call");
       JsonObject session = await(oldest.eventBus().<JsonObject>request("holdfast.sessions",
           new JsonObject().put("op", "open")), "a session").body();

@@ -15,6 +15,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -82,7 +83,7 @@ class TracingIT {
 
   @BeforeEach
   void start() {
-    host = Host.start(vertx, new HostOptions()).await();
+    host = Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())).await();
     bridge = "127.0.0.1:" + Bridge.start(host, new BridgeOptions(KEY.getBytes(StandardCharsets.UTF_8))
         .setAddress("127.0.0.1", 0)).await().port();
     jobs = SharedObjects.connect(vertx, bridge, KEY).await().queue("jobs", String.class);

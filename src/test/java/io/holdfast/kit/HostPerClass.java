@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -28,7 +29,7 @@ public abstract class HostPerClass {
   }
 
   protected Future<Host> startHost(Vertx on) {
-    return Host.start(on, new HostOptions());
+    return Host.start(on, new HostOptions().setJournal(new MemoryJournal()));
   }
 
   /** How many clients the subclass's listener still knows. The next test waits until there are none. */

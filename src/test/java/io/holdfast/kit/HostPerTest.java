@@ -5,6 +5,7 @@ import static io.holdfast.kit.Await.await;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.vertx.core.Vertx;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -16,7 +17,7 @@ public abstract class HostPerTest {
   protected SharedObjects objects;
 
   protected HostOptions hostOptions() {
-    return new HostOptions();
+    return new HostOptions().setJournal(new MemoryJournal());
   }
 
   @BeforeEach

@@ -10,6 +10,9 @@ import io.holdfast.client.AnswerStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
@@ -89,6 +92,7 @@ class RecipesPageTest {
         .withTasks(Assistant.class, new ModelAssistant(question ->
             Stream.of(CompletableFuture.completedFuture("Why"), SECOND_WORD).map(CompletableFuture::join)::iterator)))
         .await();
+    Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())).await();
     objects = SharedObjects.connect(vertx).await();
   }
 

@@ -66,9 +66,6 @@ public final class RecipeObjects implements Recipes.Runner {
 
     Moves moves();
 
-    /** Whether the program has said that it wants no journal. */
-    boolean hasChosenMemory();
-
     boolean isCallsOnly();
   }
 
@@ -109,11 +106,6 @@ public final class RecipeObjects implements Recipes.Runner {
           + ", or deploy the object only on the other nodes"));
     } else if (host.extension().reserves(name)) {
       return Future.failedFuture(OnDemandNames.refusalOfReserved(name));
-    }
-    if (recipe.recipe.hasState() && !isDurable && !host.hasChosenMemory()) {
-      log.warn("'{}' is not durable, because this host has no journal: its state is lost with the host. To keep it, "
-          + "deploy a HostVerticle (see docs/verticles.md). If memory is what you want, say so with the setting "
-          + "inMemory, or with HostOptions.setJournal(new MemoryJournal())", name);
     }
     withdrawn.remove(name);
     host.partitions().loadDormant();

@@ -537,6 +537,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     Optional<ActorRules> rules = ActorRules.in(argumentOfCall(2, "described")); // no fact can have them
     rules.ifPresent(ActorRules::requireFitIndexes);
     WorkerTraits traits = WorkerTraits.in(argumentOfCall(2, "described"));
+    checkStorage(type);
     if (!traits.rejoins() && !staying(id).actors().containsKey(type) && isRollingBack(type)) {
       // The admission comes first, or this worker would count as code that still runs.
       return awaitHost(host -> host.admitWorker(type, traits.fingerprint())

@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
@@ -105,6 +106,7 @@ class SlowMethodsTest {
   @BeforeAll
   static void start() {
     List<Host> hosts = Stream.of("a", "b", "c").map(node -> await(Host.start(CLUSTER.join(node), new HostOptions()
+        .setJournal(new MemoryJournal())
         .setStuck(new Thresholds(1, 1)).setLimits(new ObjectLimits().setParkedCalls(MOST_CALLS)
             .setQueuedCalls(MOST_CALLS))))).toList();
     vertx = hosts.get(1).vertx();
