@@ -231,8 +231,8 @@ public final class Host extends HostInternals implements Shareable {
   }
 
   /**
-   * Finds a named object or makes it, as {@link HostOperations#create} does. At a voter whose leader lacks the class of
-   * a durable object, this waits for up to 30 s, and then fails with {@code Unavailable}.
+   * Finds a named object or makes it, as {@link HostOperations#create} does. If the leader lacks the class of a
+   * durable object, this waits for up to 30 s, and then fails with {@code Unavailable}.
    */
   public Future<HostOperations.Created> create(String type, String name, DictValue options) {
     return parts.service.create(type, Optional.of(name), options, null);
@@ -292,7 +292,8 @@ public final class Host extends HostInternals implements Shareable {
    * should outlive its node, use {@link SharedVerticle#durable}. Verticles share it as in {@link #deploy}.
    *
    * @param exposed the Java names of the methods to expose; if none are given, all public methods
-   * @return fails with {@code WrongType} if the name is taken
+   * @return fails with {@code WrongType} if the name is taken. Fails with {@code BadArguments} if the class implements
+   *     {@code StateForm}, unless the setting {@code inMemory} is on
    */
   public Future<HostOperations.Created> deployPlain(String name, Object instance, String... exposed) {
     return deployPlain(name, instance, exposed, Set.of(), null, () -> SharedObject.ofPlain(instance));

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
@@ -38,13 +39,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What a {@link Host} offers the listeners, the server and the commands. None of it is API. Thread-safe. */
 abstract sealed class HostInternals permits Host {
-  private static final Logger log = LoggerFactory.getLogger(Host.class);
-
   final HostParts parts;
   final HostLife life;
 
@@ -259,16 +256,15 @@ abstract sealed class HostInternals permits Host {
 
   Future<HostOperations.Created> deployPlain(String name, Object instance, String[] exposed, Set<Class<?>> remote,
       JavaType typed, Supplier<SharedObject<?>> factory) {
+    if (instance instanceof StateForm && (parts.journal.durable() || !parts.options.hasChosenJournal())) {
+      return Future.failedFuture(new BadArguments("'" + name + "' would not be stored, although its class implements "
+          + "StateForm: an instance that you deploy lives only in memory. Deploy SharedVerticle.durable(\"" + name
+          + "\", " + instance.getClass().getSimpleName() + ".class, factory) on every node instead, or turn on the "
+          + "setting inMemory"));
+    }
     ObjectType type = BuiltInTypes.withDistinctName(typeNameOf(instance.getClass()),
         distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed), remote, typed));
-    Supplier<Future<HostOperations.Created>> make = () -> parts.service.deploy(name, type, factory).onSuccess(made -> {
-      if (instance instanceof StateForm) {
-        log.warn("'{}' is not stored, although its class implements StateForm: an instance that you deploy lives only "
-            + "in memory. To store it, deploy SharedVerticle.durable(\"{}\", {}.class, factory) on every node", name,
-            name, instance.getClass().getSimpleName());
-      }
-    });
-    return parts.ofVerticles.deploy(name, instance.getClass(), make);
+    return parts.ofVerticles.deploy(name, instance.getClass(), () -> parts.service.deploy(name, type, factory));
   }
 
   static String typeNameOf(Class<?> plain) {

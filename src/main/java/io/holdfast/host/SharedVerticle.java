@@ -328,7 +328,8 @@ public final class SharedVerticle implements Deployable {
   }
 
   /**
-   * An instance of a plain class, as in {@link Host#deployPlain}. Each deployment shares this same instance.
+   * An instance of a plain class, as in {@link Host#deployPlain}. Each deployment shares this same instance. The
+   * deployment fails if its class implements {@code StateForm}, unless the setting {@code inMemory} is on.
    *
    * @param exposed the Java names of the methods to expose; if none are given, all public methods
    */

@@ -5,6 +5,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.UsersReload;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.CreateOptions;
 import io.holdfast.host.objects.TrialCreation;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.object.ObjectType;
@@ -336,17 +337,24 @@ public final class ServeInput {
         TrialCreation.unknownOptions(type, declaration.options()).forEach(option -> settings.warn(declaration.refused(
             "a " + type.name() + " has no option '" + option + "', so Python's calls will fail; 'holdfast call \"\" "
                 + "types' lists the options").getMessage()));
+        if (hasJournal() && !declaration.template(type.name()).fresh()) {
+          CreateOptions.of(type.name(), declaration.options()).refuseUnchosenMemory(type);
+        }
         return;
       }
-      DictValue complete = TrialCreation.options(type, declaration.options(),
-          !settings.flag(Setting.IN_MEMORY) || settings.text(Setting.CLUSTER) != null
-              || VoterForm.isIncomplete(settings));
+      DictValue complete = TrialCreation.options(type, declaration.options(), hasJournal());
       if (builtIn.contains(type)) {
         type.create(complete); // the constructor of a deployed class might change something
       }
     } catch (HoldfastException refused) {
       throw declaration.refused(refused.getMessage());
     }
+  }
+
+  /** Whether this host stores objects, or the voters of its cluster do. */
+  private boolean hasJournal() {
+    return cluster.filter(ClusterSettings::hasNoJournal).isEmpty() && (!settings.flag(Setting.IN_MEMORY)
+        || settings.text(Setting.CLUSTER) != null || VoterForm.isIncomplete(settings));
   }
 
   /** Requires that the file, if one is given, can be read, and that the other settings are given, too. */

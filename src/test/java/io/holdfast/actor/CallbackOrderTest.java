@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.KeptHost;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateForm;
@@ -127,7 +128,7 @@ class CallbackOrderTest {
   static void start(@TempDir Path data) {
     kept = KeptHost.start(data);
     kept.host().vertx().deployVerticle(Actors.of(EagerActor.class, EagerActorWithEntries.class)).await();
-    kept.host().deployPlain("plain", new EagerPlain()).await();
+    kept.host().vertx().deployVerticle(SharedVerticle.durable("plain", EagerPlain.class, EagerPlain::new)).await();
   }
 
   static List<String> objects() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.host.KeptHost;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -12,6 +13,7 @@ import io.holdfast.schema.Warnings;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.Comparator;
@@ -75,8 +77,9 @@ class StrictTest {
   @Test
   void aPlainClassIsRefusedOnlyWithTheMark(@TempDir Path data) {
     try (KeptHost kept = KeptHost.start(data)) {
-      kept.host().deployPlain("lenient", new Diary()).await();
-      kept.host().deployPlain("strict", new StrictDiary()).await();
+      Vertx vertx = kept.host().vertx();
+      vertx.deployVerticle(SharedVerticle.durable("lenient", Diary.class, Diary::new)).await();
+      vertx.deployVerticle(SharedVerticle.durable("strict", StrictDiary.class, StrictDiary::new)).await();
       kept.call("lenient", "note");
       assertThat(kept.call("lenient", "note")).isEqualTo(Value.of(true));
       assertThatThrownBy(() -> kept.call("strict", "note")).hasMessageContaining("would come back as");

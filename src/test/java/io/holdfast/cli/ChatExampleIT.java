@@ -71,7 +71,7 @@ class ChatExampleIT {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", JAR, "-d", directory.toString(),
         EXAMPLE.resolve("Chat.java").toString())).isZero();
     return TestHost.serve(directory, Stream.concat(Stream.of("--classpath", directory.toString(), "--deploy",
-        "lobby=Chat"), Stream.of(more)).toArray(String[]::new));
+        "lobby=Chat,durability=memory"), Stream.of(more)).toArray(String[]::new));
   }
 
   private void joinInThreeLanguages(String bridge) throws IOException {

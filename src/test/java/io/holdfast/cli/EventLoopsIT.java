@@ -171,7 +171,7 @@ class EventLoopsIT {
       reports.addAll(reportsOf(host.stop()));
     }
     try (TestHost host = start("--actors", CarelessActor.class.getName(), "--deploy",
-        "party=" + Party.class.getName())) {
+        "party=" + Party.class.getName() + ",durability=memory")) {
       SharedObjects guest = host.connect(vertx);
       await(guest.existing(Door.class, "party").enter(() -> { }));
       await(guest.close());

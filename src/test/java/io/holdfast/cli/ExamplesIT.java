@@ -124,7 +124,8 @@ class ExamplesIT {
         Files.readString(EXAMPLES.resolve("java-employee/EmployeeHost.java")));
     SourceCode.compile(classes, "ThermostatExample",
         Files.readString(EXAMPLES.resolve("java-own-verticle/ThermostatExample.java")));
-    try (TestHost host = TestHost.serve(directory, "--classpath", "classes", "--deploy", "bob=EmployeeHost$Employee",
+    try (TestHost host = TestHost.serve(directory, "--classpath", "classes",
+        "--deploy", "bob=EmployeeHost$Employee,durability=memory",
         "--deploy", "hall=ThermostatExample$ThermostatObject,target=21.0")) {
       String bridge = host.at("bridge");
       Ended raised = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "bob", "raise", "10");

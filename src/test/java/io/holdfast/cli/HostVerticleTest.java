@@ -54,6 +54,14 @@ class HostVerticleTest {
   private Path directory;
   private JsonObject config;
 
+  public static class Drawer {
+    private long cents;
+
+    public long take(long more) {
+      return cents += more;
+    }
+  }
+
   /** A durable plain class. */
   @StateVersion(1)
   public static class Till implements StateForm<Till.State> {
@@ -144,7 +152,7 @@ class HostVerticleTest {
   @Test
   void verticlesThatComeDuringTheStartGetTheDurableHost() {
     await(vertx.deployVerticle(context -> Future.all(new HostVerticle().deploy(context),
-        SharedVerticle.ofPlain("back", new Till()).deploy(context)), new DeploymentOptions().setConfig(config)));
+        SharedVerticle.ofPlain("back", new Drawer()).deploy(context)), new DeploymentOptions().setConfig(config)));
     assertThat(Host.of(vertx).orElseThrow()).matches(Host::isDurable).matches(host -> host.has("back"));
   }
 
@@ -197,7 +205,7 @@ class HostVerticleTest {
     Vertx application = Vertx.vertx();
     Supplier<Future<?>> deployAll = () -> application.deployVerticle(Actors.of(DebtActor.class))
         .compose(id -> deploy(application, config))
-        .compose(id -> application.deployVerticle(SharedVerticle.ofPlain("back", new Till())))
+        .compose(id -> application.deployVerticle(SharedVerticle.ofPlain("back", new Drawer())))
         .compose(id -> application.deployVerticle(VerticleHost.savingAtStop("first", Future::succeededFuture,
             objects -> objects.call("back", "take", 1))));
     if (!haveOneParent) {

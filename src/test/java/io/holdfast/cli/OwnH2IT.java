@@ -88,7 +88,7 @@ class OwnH2IT {
     Files.writeString(home.resolve("small.json"), "{\"journal\": {\"spillBytes\": 1}}");
     List<String> command = HostJvm.commandFrom(classPath);
     command.addAll(List.of("serve", "--config=small.json", "--bridge=127.0.0.1:0", "--python=off", "--http=off",
-        "--deploy=database=Database", "--actors=" + NotebookActor.class.getName()));
+        "--deploy=database=Database,durability=memory", "--actors=" + NotebookActor.class.getName()));
     command.addAll(List.of(arguments));
     Vertx vertx = Vertx.vertx();
     try (CommandRun host = CommandRun.program(home, Map.of("HOLDFAST_AUTHKEY", KEY), command)) {

@@ -90,7 +90,8 @@ class RenamedPermissionTest {
     for (String permission : List.of("bill/1 close", "bill/2 charged_up", "bill/1 charged_up --type tab")) {
       paste("users allow other " + permission);
     }
-    host = new PreflightHost(directory, JsonObject.of("deploy", List.of("plain=" + PlainBill.class.getName()),
+    host = new PreflightHost(directory, JsonObject.of(
+        "deploy", List.of("plain=" + PlainBill.class.getName() + ",durability=memory"),
         "access", JsonObject.of("users", directory.resolve("conf/users.json").toString())));
     await(host.vertx.deployVerticle(Actors.of(BillActor.class)));
     worker = CommandRun.program(directory, PreflightHost.environment(), List.of(python, "-c", """

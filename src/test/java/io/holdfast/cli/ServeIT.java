@@ -331,7 +331,7 @@ class ServeIT {
         }
         """);
     try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--classpath", "classes",
-        "--deploy", "till=shop.Till,cents=100", "--deploy", "gate=shop.GateObject")) {
+        "--deploy", "till=shop.Till,cents=100,durability=memory", "--deploy", "gate=shop.GateObject")) {
       SharedObjects objects = connect(host.awaitBridge(), madeKey());
       assertThat(await(objects.call("till", "take", 5))).isEqualTo(Value.of(105));
       assertThat(await(objects.call("gate", "pass"))).isEqualTo(Value.of(1));
@@ -468,12 +468,13 @@ class ServeIT {
           public int one() { return 1; }
         }
         """);
-    Ended ended = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy", "s=shop.Shut,told=true")
-        .ended();
+    Ended ended = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy",
+        "s=shop.Shut,told=true,durability=memory").ended();
     assertThat(ended.code()).as("%s", ended).isEqualTo(2);
     assertThat(ended.onlyError()).contains("--deploy", "s=shop.Shut", "constructor failed",
         "java.lang.IllegalStateException: no way");
-    ended = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy", "s=shop.Shut,told=false").ended();
+    ended = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy",
+        "s=shop.Shut,told=false,durability=memory").ended();
     assertThat(ended.onlyError()).contains("constructor", "java.lang.UnsupportedOperationException");
   }
 

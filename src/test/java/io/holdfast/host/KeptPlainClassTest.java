@@ -331,7 +331,7 @@ class KeptPlainClassTest {
     assertThat(failureOf(host.create("employee", "ann", DictValue.of("durability", "journal"))))
         .isInstanceOf(BadArguments.class).hasMessageContaining("durability=journal is not available for type employee")
         .hasMessageContaining("it has no state form").hasMessageContaining("StateForm");
-    await(host.create("employee", "ann", DictValue.of()));
+    await(host.create("employee", "ann", DictValue.of("durability", "memory")));
     await(objects.call("ann", "raise", 10));
     assertThat(failureOf(restart(Silent.class).call("ann", "raise", 10))).isInstanceOf(NoSuchObject.class);
   }
@@ -339,9 +339,9 @@ class KeptPlainClassTest {
   @Test
   void anInstanceThatACallerMadeLivesInMemory() throws Exception {
     SharedObjects objects = restart(Employee.class);
-    await(host.deployPlain("eve", new Employee(500)));
+    await(host.deployPlain("eve", new Silent(500)));
     assertThat(await(objects.call("eve", "raise", 10))).isEqualTo(Value.of(550.0));
     assertThat(failureOf(restart(Employee.class).call("eve", "raise", 10))).isInstanceOf(NoSuchObject.class);
-    assertThat(await(host.deployPlain("eve", new Employee(500))).created()).isTrue();
+    assertThat(await(host.deployPlain("eve", new Silent(500))).created()).isTrue();
   }
 }

@@ -45,16 +45,12 @@ class UnstoredStateFormTest extends HostPerTest {
   }
 
   @Test
-  void aDeployedInstanceNeedsNoVersionAndIsSaidToBeInMemory() {
-    try (LogLines log = new LogLines(Host.class).quiet()) {
-      await(vertx.deployVerticle(SharedVerticle.ofPlain("a", new Tally())));
-      await(vertx.deployVerticle(SharedVerticle.ofPlain("b", new Versioned())));
-      await(host.deployPlain("c", new Tally()));
-      for (String name : List.of("a", "b", "c")) {
-        assertThat(await(objects.call(name, "add"))).isEqualTo(Value.of(1));
-        assertThat(log.messages()).anyMatch(line -> line.startsWith("'" + name + "' is not stored")
-            && line.contains("To store it"));
-      }
+  void aDeployedInstanceNeedsNoVersionOnAHostInMemory() {
+    await(vertx.deployVerticle(SharedVerticle.ofPlain("a", new Tally())));
+    await(vertx.deployVerticle(SharedVerticle.ofPlain("b", new Versioned())));
+    await(host.deployPlain("c", new Tally()));
+    for (String name : List.of("a", "b", "c")) {
+      assertThat(await(objects.call(name, "add"))).isEqualTo(Value.of(1));
     }
   }
 

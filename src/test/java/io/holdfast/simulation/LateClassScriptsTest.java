@@ -94,11 +94,14 @@ class LateClassScriptsTest {
   }
 
   @Test
-  void aProgramWithoutAVoteKeepsItsOwnObjectAndIsWarned() {
+  void aProgramWithoutAVoteKeepsItsOwnObjectOnlyIfItAsksForMemory() {
     script(1, cluster -> {
-      cluster.world.await("the object", create(cluster.withoutVote()));
+      SimulatedHost program = cluster.withoutVote();
+      Future<?> unchosen = create(program);
+      cluster.world.until("the refusal", 40_000, unchosen::isComplete);
+      assertThat(unchosen.cause()).hasMessageContaining("durability=memory");
+      cluster.world.await("the object", create(program, "durability", "memory"));
       assertThat(durability(cluster)).isEqualTo(Value.of("memory"));
-      assertThat(cluster.world.transcript()).anyMatch(line -> line.contains("lives only in the memory of this node"));
     });
   }
 

@@ -83,6 +83,19 @@ public record CreateOptions(DictValue given, DictValue own, long ttlMs, Optional
   }
 
   /**
+   * For a new named object on a host with a journal. A declared type that cannot last has itself chosen memory.
+   *
+   * @throws BadArguments if it would live in memory although nobody has said so
+   */
+  public void refuseUnchosenMemory(ObjectType type) {
+    if (durable.isEmpty() && !type.canLast() && !type.isDeclared()) {
+      throw new BadArguments("an object of the type " + type.name() + " would be lost with the host, because its "
+          + "class has no state form. Implement StateForm, or deploy it with SharedVerticle.durable. To keep it only "
+          + "in memory, give the option durability=memory");
+    }
+  }
+
+  /**
    * Whether the journal keeps an object that is made now.
    *
    * @param named whether the object has a name

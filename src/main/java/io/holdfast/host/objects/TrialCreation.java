@@ -25,6 +25,9 @@ public final class TrialCreation {
     CreateOptions wanted = CreateOptions.of(type.name(), given);
     DictValue complete = type.completeOptions(wanted.own());
     wanted.lasts(type, true, hasJournal);
+    if (hasJournal) {
+      wanted.refuseUnchosenMemory(type);
+    }
     return complete;
   }
 

@@ -56,13 +56,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates, finds and lists objects. Thread-safe; atomicity is left to {@link LocalObjects} and the directory. */
 @ApiStatus.Internal
 public final class ObjectService {
-  private static final Logger log = LoggerFactory.getLogger(ObjectService.class);
   /** It also stands for creating an anonymous object, which a permission covers with {@code ~*}. */
   private static final String ANONYMOUS_PREFIX = "~";
   /** Classes of every Python worker whose objects run functions that callers send. */
@@ -184,6 +181,9 @@ public final class ObjectService {
         return retry(TRIES, () -> ofOtherType(asked, type, name, wanted));
       }
       CreateOptions wanted = CreateOptions.of(type, options);
+      if (isFree && name.isPresent() && settings.getJournal().durable()) {
+        wanted.refuseUnchosenMemory(known);
+      }
       boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
           || known.isReplicated() && isOwners && wanted.durable().isEmpty() && overview.cluster().isPresent();
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
@@ -220,7 +220,7 @@ public final class ObjectService {
 
   /**
    * The owner of the cluster's objects makes those with a name, and has the workers. If it does not have the class, the
-   * object lives in the memory of this node, unless this is a voter and the object has a state to store.
+   * object lives in the memory of this node, unless the cluster has a log and nobody has chosen memory.
    */
   private Future<Created> createElsewhere(HostCall asked, String type, Optional<String> name, DictValue options,
       ObjectType known, long classWaitEndMs) {
@@ -236,7 +236,10 @@ public final class ObjectService {
         return Future.failedFuture(e);
       }
       CreateOptions wanted = CreateOptions.of(type, options);
-      if (!settings.getJournal().durable() || !wanted.lasts(known, true, true)) {
+      if (!directory.spreadsObjects()) {
+        wanted.refuseUnchosenMemory(known);
+      }
+      if (directory.spreadsObjects() || !wanted.lasts(known, true, true)) {
         return createHere(name.get(), type, options, known, e);
       }
       known.completeOptions(wanted.own()); // no leader would take wrong options
@@ -263,12 +266,7 @@ public final class ObjectService {
       return Future.failedFuture(refusal);
     }
     return claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
-        null), at -> Future.failedFuture(Missing.gone(name))).onSuccess(made -> {
-          if (known.canLast() && wanted.durable().isEmpty() && !directory.spreadsObjects()) {
-            log.warn("'{}' lives only in the memory of this node, because the leader has no class of the type '{}'. "
-                + "Register the class on every voter, or say that you want this with durability=memory", name, type);
-          }
-        });
+        null), at -> Future.failedFuture(Missing.gone(name)));
   }
 
   /** Makes a named object of an instance that the caller has; the name must be free. */

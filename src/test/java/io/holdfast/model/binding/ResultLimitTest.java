@@ -232,7 +232,7 @@ class ResultLimitTest extends HostPerClass {
   @LongTest
   @Test
   void aHostWithASmallHeapSurvivesAndServesADict(@TempDir Path data) throws IOException {
-    String type = HugeResults.class.getName();
+    String type = HugeResults.class.getName() + ",durability=memory";
     try (TestHost small = new TestHost(data, List.of("--declare", "prices=dict", "--deploy", "a=" + type, "--deploy",
         "b=" + type)).asProcess("-Xmx256m", "-XX:+ExitOnOutOfMemoryError").start()) {
       SharedObjects client = small.connect(vertx());
