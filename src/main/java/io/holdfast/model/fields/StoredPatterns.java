@@ -13,37 +13,33 @@ import java.util.regex.PatternSyntaxException;
  * has what a group such as {@code (?i)} has set or cleared by the end of the text.
  */
 final class StoredPatterns {
-  private static final String GROUP = "(?";
-  /** A text that clears a flag may have been compiled with it. */
-  private static final Pattern CLEARS = Pattern.compile("\\(\\?[a-zA-Z]*-");
+  /** With {@code COMMENTS}, spaces and comments may come between the parenthesis and its question mark. */
+  private static final Pattern MAY_SET_FLAGS = Pattern.compile("\\([?#\\s]");
 
   private StoredPatterns() {
   }
 
-  /** A third part says that the flags are the compiler's. Without it, they may be those at the end of the text. */
+  /** The third part is for hosts of 0.9 in the same cluster, which otherwise drop a flag that the text sets again. */
   static Value write(Object object) {
     Pattern pattern = (Pattern) object;
-    boolean hasGroup = pattern.pattern().contains(GROUP);
-    int flags = hasGroup ? SerialParts.flagsOf(pattern) : pattern.flags();
-    return hasGroup && flags != 0 ? Value.list(Value.of(pattern.pattern()), Value.of(flags), Value.of(true))
+    boolean maySetFlags = MAY_SET_FLAGS.matcher(pattern.pattern()).find();
+    int flags = maySetFlags ? SerialParts.flagsOf(pattern) : pattern.flags();
+    return maySetFlags && flags != 0 ? Value.list(Value.of(pattern.pattern()), Value.of(flags), Value.of(true))
         : Value.list(Value.of(pattern.pattern()), Value.of(flags));
   }
 
+  /**
+   * Version 0.8 stored the flags at the end of the text, from which nobody can tell the original ones. They apply to
+   * the whole pattern, as they did there after a restart.
+   */
   static Pattern read(Value stored) {
     List<Value> parts = ((ListValue) stored).items();
     String text = ((StringValue) parts.get(0)).value();
     int flags = (int) ((IntValue) parts.get(1)).value();
-    boolean isExact = parts.size() > 2 || (flags & Pattern.LITERAL) != 0 || !text.contains(GROUP)
-        || CLEARS.matcher(text).find();
-    return Pattern.compile(text, isExact ? flags : flags & ~setBy(text));
-  }
-
-  /** An author who switches a flag on in the text has not set it for the whole pattern, too. */
-  private static int setBy(String text) {
     try {
-      return Pattern.compile(text).flags();
-    } catch (PatternSyntaxException needsItsFlags) {
-      return 0;
+      return Pattern.compile(text, flags);
+    } catch (PatternSyntaxException switchedByTheText) { // no other flag decides whether a text is valid
+      return Pattern.compile(text, flags ^ Pattern.COMMENTS);
     }
   }
 }
