@@ -30,6 +30,7 @@ import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
+import io.holdfast.system.FileFailure;
 import io.holdfast.system.LogBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -303,8 +304,8 @@ public class DiskJournal implements Journal, Eraser.Provider {
 
     @Override
     public void failed(Throwable why) {
-      if (queue.fail("writing the journal failed (" + why + "); check the disk, then restart the host. Acknowledged "
-          + "changes are safe")) {
+      if (queue.fail("writing the journal failed (" + why + "); "
+          + FileFailure.advice(why, "check the disk, then restart the host") + ". Acknowledged changes are safe")) {
         log.error("the journal accepts no more writes", why);
       }
     }

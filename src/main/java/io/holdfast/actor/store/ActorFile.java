@@ -5,7 +5,7 @@ import io.holdfast.actor.store.CompactFile.Aim;
 import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
-import io.holdfast.system.ClassPathFault;
+import io.holdfast.system.FileFailure;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -225,7 +225,7 @@ public final class ActorFile {
   private void failed(UncheckedIOException e) {
     boolean isNews = trouble == null && !isGivenUp();
     trouble = "idle actors and entries cannot be written to disk (" + e.getMessage() + "); "
-        + (ClassPathFault.caused(e) ? ClassPathFault.ADVICE : "free space in the data directory, or repair its disk")
+        + FileFailure.advice(e, "free space in the data directory, or repair its disk")
         + ". They stay in memory meanwhile";
     if (isNews) {
       log.warn(trouble);
@@ -645,7 +645,7 @@ public final class ActorFile {
     try {
       return with(task);
     } catch (UncheckedIOException e) {
-      if (!(e.getCause().getCause() instanceof OutOfMemoryError) && !ClassPathFault.caused(e)) {
+      if (FileFailure.isOfDisk(e)) {
         lost(file, new IOException(e.getMessage(), e));
       }
       throw e;

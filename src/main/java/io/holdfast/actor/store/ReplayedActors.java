@@ -17,6 +17,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.system.FileFailure;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -233,8 +234,8 @@ public final class ReplayedActors implements ReplayedTable {
     try {
       return task.get();
     } catch (UncheckedIOException e) {
-      throw new BadJournal("idle actors cannot be read from disk (" + e.getMessage() + "); repair the disk and start "
-          + "again. The journal has all of them", e);
+      throw new BadJournal("idle actors cannot be read from disk (" + e.getMessage() + "); "
+          + FileFailure.advice(e, "repair the disk and start again") + ". The journal has all of them", e);
     }
   }
 

@@ -10,6 +10,7 @@ import io.holdfast.host.HostOperations.Partitioning;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.overview.Ranges;
 import io.holdfast.system.ClassPathFault;
+import io.holdfast.system.FileFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ final class Survival {
   /** Says what to do on a host that cannot keep a copy for this reason. */
   static String help(String problem) {
     return ClassPathFault.isDescribedBy(problem) ? ClassPathFault.ADVICE
+        : problem.contains(FileFailure.HEAP_PROBLEM) ? FileFailure.HEAP_ADVICE
         : "free some space or check the disk, and the host completes its copy by itself";
   }
 

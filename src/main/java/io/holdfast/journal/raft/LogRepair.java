@@ -6,6 +6,7 @@ import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.system.ClassPathFault;
+import io.holdfast.system.FileFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public final class LogRepair {
     Throwable why = failure.get();
     return ClassPathFault.caused(why) ? ClassPathFault.describe(why)
         : unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
+        : FileFailure.isOfHeap(why) ? Optional.of(FileFailure.HEAP_PROBLEM)
         : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
         : disk.room().forCalls() ? server.arriving().problem() : Optional.of("its disk is full");
   }
@@ -75,6 +77,7 @@ public final class LogRepair {
     if (failure.getAndSet(why) == null) {
       log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects{}",
           disk.files().directory(), why.getMessage(), ClassPathFault.caused(why) ? "; " + ClassPathFault.ADVICE
+              : FileFailure.isOfHeap(why) ? "; " + FileFailure.HEAP_ADVICE
               : " until its disk works and has room; then it completes the copy by itself");
     }
     stepAside();
@@ -117,7 +120,7 @@ public final class LogRepair {
     unreadable = saysAll ? why.getMessage() : why.toString();
     failure.set(why);
     log.error("the log cannot be read, so this host stops to follow it: {}{}", unreadable,
-        why instanceof HeapTooSmall ? "" : why instanceof OutOfMemoryError ? ". Give it a larger heap (-Xmx)"
+        why instanceof HeapTooSmall ? "" : FileFailure.isOfHeap(why) ? ". Give it a larger heap (-Xmx)"
             : ClassPathFault.caused(why) ? "; " + ClassPathFault.ADVICE
             : ". If its version is right, run 'holdfast journal check', or remove it from the cluster and add it "
             + "again with an empty data directory");

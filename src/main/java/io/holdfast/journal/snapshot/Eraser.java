@@ -10,6 +10,7 @@ import io.holdfast.journal.files.RetainedLog;
 import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.system.FileFailure;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,7 +183,8 @@ public final class Eraser {
         work.run();
         return Leftovers.delete(disk.options().getDirectory());
       }).recover(e -> Future.failedFuture(causeOf(e) instanceof HoldfastException known ? known
-          : new Unavailable("a file cannot be rewritten or deleted (" + causeOf(e) + "); check the disk")));
+          : new Unavailable("a file cannot be rewritten or deleted (" + causeOf(e) + "); "
+              + FileFailure.advice(e, "check the disk"))));
     }
 
     private void eraseUpTo(long mark) throws IOException {
