@@ -1,6 +1,8 @@
 package io.holdfast.actor.history;
 
+import io.holdfast.actor.store.CountedMap;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.system.FileFailure;
 import java.io.File;
 import java.io.IOException;
 import java.util.TreeMap;
@@ -96,8 +98,7 @@ public final class ScratchMap implements AutoCloseable {
       file.delete(); // so that no crash leaves users' data behind. Windows allows that only at the end
       store.setRetentionTime(0);
       store.setVersionsToKeep(0);
-      map = store.openMap("past", new MVMap.Builder<String, byte[]>().keyType(StringDataType.INSTANCE)
-          .valueType(ByteArrayDataType.INSTANCE));
+      map = store.openMap("past", new CountedMap.Opener<>(StringDataType.INSTANCE, ByteArrayDataType.INSTANCE));
     }
 
     byte[] set(String key, byte[] value) {
@@ -115,7 +116,8 @@ public final class ScratchMap implements AutoCloseable {
 
     private TooLarge unwritable(Exception why) {
       return new TooLarge("this history does not fit into the heap, and its scratch file cannot be written ("
-          + why.getMessage() + "); free some of the disk, or ask for fewer actors");
+          + why.getMessage() + "); " + (FileFailure.isOfHeap(why) ? "use a larger heap (-Xmx)"
+          : "free some of the disk") + ", or ask for fewer actors");
     }
   }
 }

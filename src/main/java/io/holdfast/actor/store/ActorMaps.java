@@ -68,9 +68,9 @@ public final class ActorMaps {
    * To copy a page out of its chunk, the store writes the page's first key again. That of an inner page may have been
    * removed, and then the chunk would stay for good. The next key is below the same page.
    */
-  private static final class MovableMap<K, V> extends MVMap<K, V> {
-    MovableMap(Map<String, Object> config, DataType<K> keys, DataType<V> values) {
-      super(config, keys, values);
+  private static final class MovableMap<K, V> extends CountedMap<K, V> {
+    MovableMap(Map<String, Object> config, Opener<K, V> types) {
+      super(config, types);
     }
 
     @Override
@@ -117,12 +117,12 @@ public final class ActorMaps {
   }
 
   private <K, V> MVMap<K, V> open(String name, DataType<K> keys, DataType<V> values) {
-    return store.openMap(name, new MVMap.Builder<K, V>() {
+    return store.openMap(name, new CountedMap.Opener<>(keys, values) {
       @Override
       protected MVMap<K, V> create(Map<String, Object> config) {
-        return new MovableMap<>(config, keys, values);
+        return new MovableMap<>(config, this);
       }
-    }.keyType(keys).valueType(values));
+    });
   }
 
   /** Meanwhile, nothing that the task may read is overwritten. */
