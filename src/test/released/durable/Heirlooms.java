@@ -12,12 +12,12 @@ import java.beans.PropertyChangeSupport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Takes steps with durable objects, and compares each answer with that of an instance that was never stored:
@@ -78,6 +78,21 @@ public final class Heirlooms {
     }
   }
 
+  /** One for each key. */
+  public static class Account implements Kind {
+    private final String owner;
+    private final List<Integer> payments = new ArrayList<>();
+
+    Account(String owner) {
+      this.owner = owner;
+    }
+
+    public String step(int n) {
+      payments.add(n * owner.length());
+      return owner + payments;
+    }
+  }
+
   private final Vertx vertx = Vertx.vertx();
   private final List<String> differences = new ArrayList<>();
   private final int first;
@@ -110,6 +125,7 @@ public final class Heirlooms {
         }
       }
       run.ring();
+      run.stepKeys();
       host.stop().await();
     } finally {
       run.vertx.close().await();
@@ -117,27 +133,48 @@ public final class Heirlooms {
     return run.differences;
   }
 
+  private static <T> T create(Class<T> type) {
+    try {
+      return type.getConstructor().newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private <T> T deploy(Class<T> type, String method) {
-    Supplier<T> factory = () -> {
-      try {
-        return type.getConstructor().newInstance();
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(e);
-      }
-    };
-    vertx.deployVerticle(SharedVerticle.durable(type.getSimpleName(), type, factory, method)).await();
-    return factory.get();
+    vertx.deployVerticle(SharedVerticle.durable(type.getSimpleName(), type, () -> create(type), method)).await();
+    return create(type);
   }
 
   private void step(Class<? extends Kind> type) {
-    Kind local = deploy(type, "step");
-    Kind stored = objects.blocking().existing(Kind.class, type.getSimpleName());
+    step(type.getSimpleName(), deploy(type, "step"));
+  }
+
+  private void step(String name, Kind local) {
+    Kind stored = objects.blocking().existing(Kind.class, name);
     for (int n = 1; n <= last; n++) {
       String expected = local.step(n);
       if (n >= first) {
-        compare(type.getSimpleName() + ", step " + n, stored.step(n), expected);
+        compare(name + ", step " + n, stored.step(n), expected);
       }
     }
+  }
+
+  private void stepKeys() {
+    vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, Account::new)).await();
+    for (String key : List.of("ann", "bob", "42")) {
+      step("account/" + key, new Account(key));
+    }
+    for (Class<? extends Kind> type : List.of(Kinds.Scalars.class, Kinds.Records.class, Kinds.Graph.class,
+        Kinds.Ledger.class)) {
+      stepKey(type);
+    }
+  }
+
+  private <T extends Kind> void stepKey(Class<T> type) {
+    String name = type.getSimpleName().toLowerCase(Locale.ROOT);
+    vertx.deployVerticle(SharedVerticle.perKey(name, type, key -> create(type), "step")).await();
+    step(name + "/1", create(type));
   }
 
   private void ring() throws InterruptedException {

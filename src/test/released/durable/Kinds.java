@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public final class Kinds {
   static final List<Class<? extends Kind>> ALL = List.of(Scalars.class, Times.class, Atomics.class, Lists.class,
       Sorted.class, Hashed.class, Records.class, Enums.class, Graph.class, Constants.class, Patterns.class,
-      OfGuava.class, OfVertx.class, Heir.class, Recent.class);
+      OfGuava.class, OfVertx.class, Heir.class, Recent.class, InlineFlags.class, Ledger.class);
 
   private Kinds() {
   }
@@ -490,6 +490,33 @@ public final class Kinds {
       evicted += size() / 2;
       put("k" + n, n);
       return show(this, evicted);
+    }
+  }
+
+  /** Stored from 0.9 on, which writes the flags that a pattern was compiled with. */
+  public static class InlineFlags implements Kind {
+    private final List<Pattern> rules = new ArrayList<>();
+
+    public String step(int n) {
+      rules.add(Pattern.compile("error|(?i)warn", n % 2 == 0 ? 0 : Pattern.CASE_INSENSITIVE));
+      rules.add(Pattern.compile("error|(?-i)warn", n % 2 == 0 ? 0 : Pattern.CASE_INSENSITIVE));
+      return show(rules.stream().map(each -> show(each.matcher("ERROR").matches(), each.matcher("WARN").matches()))
+          .toList());
+    }
+  }
+
+  /** Stored from 0.9 on. It is so large that the log has edits of its state. */
+  public static class Ledger implements Kind {
+    private final Map<String, Long> balances = new TreeMap<>();
+
+    public String step(int n) {
+      for (int account = 0; n == 1 && account < 2_000; account++) {
+        balances.put("account " + account, 7L * account);
+      }
+      balances.merge("account " + 300 * n, 1_000_000L, Long::sum);
+      balances.remove("account " + 111 * n);
+      balances.put("later " + n, (long) n);
+      return show(balances.size(), balances.toString().hashCode());
     }
   }
 }

@@ -73,11 +73,12 @@ class ReleasedClusterIT {
 
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
-    open("cdba6df2");
+    open("bf7beee3");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3"})
+  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3",
+      "cdba6df2"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
     open(version);
   }
@@ -114,7 +115,7 @@ class ReleasedClusterIT {
         new PythonOptions(key).setAddress(LOOPBACK, 0).setTemplates(templates)), "a python entrance").port();
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
-    if (List.of("7164afd0", "bf0023e3", "cdba6df2").contains(version)) {
+    if (List.of("7164afd0", "bf0023e3", "cdba6df2", "bf7beee3").contains(version)) {
       assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
           directory.resolve("authkey"))).last().isEqualTo("all work is done");
     }

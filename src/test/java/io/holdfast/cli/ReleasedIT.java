@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lane:tools") @Tag("value") @Tag("journal")
 class ReleasedIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
-  private static final String LATEST = "cdba6df2";
+  private static final String LATEST = "bf7beee3";
   private static final String OUTPUT = "   # ";
   private static final String BESIDE = " &";
   private static final String KILL = "kill %?";
@@ -62,14 +62,14 @@ class ReleasedIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3", LATEST})
+  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2", LATEST})
   void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
     checkModels(version, "models.py");
   }
 
   @LongTest
   @ParameterizedTest
-  @ValueSource(strings = {"7164afd0", "bf0023e3", LATEST})
+  @ValueSource(strings = {"7164afd0", "bf0023e3", "cdba6df2", LATEST})
   void fieldsThatAReleaseHasStoredAsUnsetStayUnset(String version) throws Exception {
     checkModels(version, "unset_fields.py");
   }
@@ -87,7 +87,7 @@ class ReleasedIT {
   @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0",
-      "bf0023e3"})
+      "bf0023e3", "cdba6df2"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
     works(version);
   }

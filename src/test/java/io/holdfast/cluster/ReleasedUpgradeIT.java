@@ -88,12 +88,12 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    replaceWithClerks("cdba6df2");
+    replaceWithClerks("bf7beee3");
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3"})
+  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2"})
   void hostsOfAnEarlierReleaseWithEntriesAndTasksAreReplacedAndNoCallFails(String version) throws Exception {
     replaceWithClerks(version);
   }
@@ -181,7 +181,7 @@ class ReleasedUpgradeIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"124251ae", "7164afd0", "bf0023e3", "cdba6df2"})
+  @ValueSource(strings = {"124251ae", "7164afd0", "bf0023e3", "cdba6df2", "bf7beee3"})
   void releasedAndUpgradedHostsSearchThroughEachOther(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
@@ -231,7 +231,8 @@ class ReleasedUpgradeIT {
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2"})
+  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2",
+      "bf7beee3"})
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);

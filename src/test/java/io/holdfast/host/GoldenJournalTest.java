@@ -85,7 +85,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0",
-      "bf0023e3", "cdba6df2"})
+      "bf0023e3", "cdba6df2", "bf7beee3"})
   void whatWasWrittenIsReadAsItWas(String version) throws Exception {
     copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
     importInto(directory.resolve("imported"), GOLDEN.resolve(version).resolve("export.jsonl"));
@@ -113,7 +113,7 @@ class GoldenJournalTest {
     }
     assertThat(problems).isEmpty();
     assertThat(kinds.remove("kept_until")).as("a record of protocol 5")
-        .isEqualTo(Set.of("124251ae", "7164afd0", "bf0023e3", "cdba6df2").contains(version));
+        .isEqualTo(Set.of("124251ae", "7164afd0", "bf0023e3", "cdba6df2", "bf7beee3").contains(version));
     assertThat(kinds).containsExactly("dropped", "kept", "kept_drop", "kept_facts", "made", "session_ended",
         "session_opened", "turn");
     assertThat(types.keySet()).containsAll(typesThere);

@@ -30,7 +30,8 @@ class ReleasedConversionsTest {
   private static final Path CORPUS = Path.of("src/test/released/conversions");
   private static final String OBSERVER = "conversions.Observer";
   private static final String OF_0_7 = "bf0023e3";
-  private static final String LATEST = "cdba6df2";
+  private static final String OF_0_8 = "cdba6df2";
+  private static final String LATEST = "bf7beee3";
 
   private final Map<String, Observed> observed = new HashMap<>();
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -98,7 +99,8 @@ class ReleasedConversionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.8, " + LATEST + ", ''", "0.7, " + OF_0_7 + ", ''", "0.7-beans, " + OF_0_7 + ", 0.7-beans"})
+  @CsvSource({"0.9, " + LATEST + ", ''", "0.8, " + OF_0_8 + ", ''", "0.7, " + OF_0_7 + ", ''",
+      "0.7-beans, " + OF_0_7 + ", 0.7-beans"})
   void eachDifferenceFromAReleaseIsListedWithItsReason(String comparison, String commit, String setting)
       throws Exception {
     Observed release = release(commit);
@@ -152,7 +154,7 @@ class ReleasedConversionsTest {
 
   @Test
   void theSettingTakesTheDataObjectsOfAStrictStateBackToTheirFirstForm(@TempDir Path data) throws Exception {
-    assertThat(release(LATEST).addBed(data)).isEqualTo(1);
+    assertThat(release(OF_0_8).addBed(data)).isEqualTo(1);
     assertThat(present("0.7-beans").addBed(data)).isEqualTo(2);
     assertThat(release(OF_0_7).addBed(data)).isEqualTo(3);
     assertThat(present("").addBed(data)).isEqualTo(4);
