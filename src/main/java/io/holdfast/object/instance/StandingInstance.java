@@ -502,7 +502,8 @@ public final class StandingInstance extends DescribedInstance {
   private static boolean needsClass(Call call) {
     String operation = call.operation();
     return operation.equals(CommonNames.DESCRIBE) || operation.equals(CommonNames.CANCEL)
-        && CommonNames.mayMeanMethod(call.data()) || call.arguments().overload() != null
+        && CommonNames.mayMeanMethod(call.data())
+        || call.arguments().overload() != null && !CommonNames.OF_HOST.equals(call.arguments().overload())
         || ObjectOperations.MODEL.find(operation) == null && !operation.equals(ObjectRuntime.RECEIVED);
   }
 
