@@ -1,61 +1,34 @@
 package io.holdfast.actor.plain;
 
-import io.holdfast.model.OperationModel;
-import io.holdfast.model.reference.RemoteTypes;
-import io.holdfast.system.PerClass;
+import io.holdfast.object.loop.InstanceHandlers;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
-import io.vertx.core.Promise;
-import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.CloseFuture;
-import java.lang.reflect.Field;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Stands in for the close hooks of one instance's context, to learn of the timers and event-bus consumers that the
- * user's code starts there. All else goes to the deployment: a client that all instances share may open a connection
- * or start a timer in any call. Thread-safe.
+ * The handlers of one key's instance. What is not the user's goes to the deployment: a client that all instances share
+ * may open a connection or start a timer in any call. Thread-safe.
  */
 @ApiStatus.Internal
-public final class OwnHandlers extends CloseFuture {
-  private static final ClassValue<Optional<Field>> HANDLER_OF_TIMER = new PerClass<>(type ->
-      !type.getName().endsWith("$InternalTimerHandler") ? Optional.empty() : Stream.of(type.getDeclaredFields())
-          .filter(field -> field.getType() == Handler.class && field.trySetAccessible()).findAny());
-
+public final class OwnHandlers extends InstanceHandlers {
   private final CloseFuture deployment;
-  private final Class<?> type;
-  private volatile List<Closeable> open = List.of(); // replaced under the lock
 
   public OwnHandlers(CloseFuture deployment, Class<?> type) {
     this.deployment = deployment;
-    this.type = type;
+    countTimersOf(type);
   }
 
   @Override
-  public synchronized boolean add(Closeable hook) {
-    if (!(hook instanceof MessageConsumer) && !isOwnTimer(hook)) {
-      return deployment.add(hook);
-    }
-    List<Closeable> more = new ArrayList<>(open);
-    more.add(hook);
-    open = more;
-    return true;
+  public boolean add(Closeable hook) {
+    return addOwn(hook) || deployment.add(hook);
   }
 
   @Override
   public boolean remove(Closeable hook) {
-    synchronized (this) {
-      if (open.contains(hook)) {
-        open = open.stream().filter(each -> each != hook).toList();
-        return true;
-      }
-    }
-    return deployment.remove(hook);
+    return removeOwn(hook) || deployment.remove(hook);
   }
 
   @Override
@@ -68,29 +41,25 @@ public final class OwnHandlers extends CloseFuture {
     return deployment.future();
   }
 
-  private boolean isOwnTimer(Closeable hook) {
-    Field field = HANDLER_OF_TIMER.get(hook.getClass()).orElse(null);
-    try {
-      Object handler = field == null ? null : field.get(hook);
-      return handler != null && !OperationModel.isOfHoldfast(handler.getClass())
-          && RemoteTypes.vendorOf(handler.getClass().getName()).equals(RemoteTypes.vendorOf(type.getName()));
-    } catch (IllegalAccessException impossible) {
-      throw new AssertionError(impossible);
-    }
+  /** The factory and the hooks of a key run inside a call. */
+  @Override
+  protected boolean isOfCall(ContextInternal context) {
+    return true;
+  }
+
+  @Override
+  public ScheduledExecutorService executor(ContextInternal context) {
+    throw new IllegalStateException("an object of perKey has no executor, because it would lose its tasks when it is "
+        + "idle. " + PerKeyRules.USE_SCHEDULE);
   }
 
   /** Why a call must not end now; null if it may. */
   public String refusal() {
-    List<Closeable> all = open;
-    return all.isEmpty() ? null : all.get(0) instanceof MessageConsumer
+    Pending left = leftByCalls();
+    return left == null ? null : left == Pending.CONSUMER
         ? "an event-bus consumer of the object is still registered, but would end when the object is idle. Let a "
             + "verticle consume the messages, and call the object"
         : "a timer of the object is still pending, but would end when the object is idle. "
             + PerKeyRules.USE_SCHEDULE + ". If the timer is a timeout, cancel it before the method's Future completes";
-  }
-
-  /** Cancels the timers and unregisters the consumers. */
-  public void endAll() {
-    open.forEach(hook -> hook.close(Promise.promise()));
   }
 }

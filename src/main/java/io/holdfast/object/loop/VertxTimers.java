@@ -1,0 +1,84 @@
+package io.holdfast.object.loop;
+
+import io.holdfast.model.fields.CalledMethods;
+import io.holdfast.system.PerClass;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.AbstractScheduledEventExecutor;
+import io.netty.util.concurrent.DefaultPromise;
+import io.vertx.core.Closeable;
+import io.vertx.core.Timer;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.FutureInternal;
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks into the timers of Vert.x, which has no API for that. With an unknown version, it finds nothing. */
+final class VertxTimers {
+  private static final Pattern FUTURE_TIMER = Pattern.compile("io\\.vertx\\.[\\w.]*Vertx\\.timer");
+  private static final ClassValue<Boolean> USES_FUTURES = new PerClass<>(VertxTimers::callsTimer);
+  private static final ClassValue<Map<String, Field>> FIELDS = new PerClass<>(type ->
+      Stream.of(type.getDeclaredFields()).filter(Field::trySetAccessible)
+          .collect(Collectors.toMap(Field::getName, field -> field)));
+
+  private VertxTimers() {
+  }
+
+  /** The user's handler, if this close hook is a timer; otherwise null. */
+  static Object handlerOf(Closeable hook) {
+    return hook.getClass().getName().endsWith("$InternalTimerHandler") ? read(hook.getClass(), "handler", hook) : null;
+  }
+
+  /** Rounded down; the largest number unless the hook is a timer of that kind. */
+  static long dueInMs(Closeable hook, boolean periodic) {
+    return handlerOf(hook) != null && Boolean.valueOf(periodic).equals(read(hook.getClass(), "periodic", hook))
+        && read(hook.getClass(), "future", hook) instanceof Delayed planned
+        ? Math.max(0, planned.getDelay(TimeUnit.MILLISECONDS)) : Long.MAX_VALUE;
+  }
+
+  /** Whether the class, or one inside it, calls {@code vertx.timer}. Only then is {@link #hasFuture} worth its cost. */
+  static boolean mayUseFutures(Class<?> type) {
+    return USES_FUTURES.get(type);
+  }
+
+  private static boolean callsTimer(Class<?> type) {
+    try {
+      return CalledMethods.of(type).anyMatch(FUTURE_TIMER.asMatchPredicate())
+          || Stream.of(type.getDeclaredClasses()).flatMap(CalledMethods::of).anyMatch(FUTURE_TIMER.asMatchPredicate());
+    } catch (LinkageError missingLibrary) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether a {@code vertx.timer} is pending on a context that the filter accepts. It has no close hook, so only its
+   * event loop knows of it. A worker waits for that loop.
+   */
+  static boolean hasFuture(ContextInternal near, Predicate<ContextInternal> filter) {
+    EventLoop loop = near.nettyEventLoop();
+    if (!loop.inEventLoop()) {
+      return CompletableFuture.supplyAsync(() -> hasFuture(near, filter), loop).join();
+    }
+    return loop instanceof AbstractScheduledEventExecutor
+        && read(AbstractScheduledEventExecutor.class, "scheduledTaskQueue", loop) instanceof Collection<?> planned
+        && planned.stream().map(task -> read(DefaultPromise.class, "listener", task))
+            .anyMatch(each -> each instanceof Timer && each instanceof FutureInternal<?> timer && !timer.isComplete()
+                && filter.test(timer.context()));
+  }
+
+  private static Object read(Class<?> declaring, String name, Object owner) {
+    try {
+      Field field = FIELDS.get(declaring).get(name);
+      return field == null ? null : field.get(owner);
+    } catch (IllegalAccessException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+}
