@@ -39,6 +39,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.UnnamedReferences;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -186,6 +187,9 @@ public final class ObjectService {
       }
       boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
           || known.isReplicated() && isOwners && wanted.durable().isEmpty() && overview.cluster().isPresent();
+      if (isFree && lasts) {
+        UnnamedReferences.refuseIn(wanted.own());
+      }
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
       DictValue complete = wanted.withCreator(objects.completeOptions(id, known, wanted.own(), lasts));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,

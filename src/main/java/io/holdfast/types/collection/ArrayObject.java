@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -246,6 +247,11 @@ public final class ArrayObject extends SequenceObject<ArrayObject.ArrayFact> imp
   }
 
   // ---------------------------------------------------------------- facts
+
+  @Override
+  void addedBy(ArrayFact fact, Consumer<Value> each) {
+    // its items are numbers or characters
+  }
 
   @Override
   protected void change(ArrayFact fact) {

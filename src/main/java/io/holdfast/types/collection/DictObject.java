@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -436,7 +437,7 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   public Future<Value> at(List<Value> path, String operation, Value arguments) {
     NestedCall call = new NestedCall(path);
     int entry = call.first(this::require);
-    return call.run(path.get(0), entries.value(entry), operation, arguments,
+    return call.run(path.get(0), entries.value(entry), operation, arguments, this::admitted,
         (places, facts) -> decide(new DictFact.ChangedWithin(places, facts)));
   }
 
@@ -504,6 +505,23 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   }
 
   // ---------------------------------------------------------------- state
+
+  @Override
+  void addedBy(DictFact fact, Consumer<Value> each) {
+    if (fact instanceof DictFact.Stored stored) {
+      each.accept(stored.key());
+      each.accept(stored.value());
+    } else if (fact instanceof DictFact.StoredFor stored) {
+      each.accept(stored.key());
+      each.accept(stored.value());
+    } else if (fact instanceof DictFact.Changed changed) {
+      each.accept(changed.value());
+    } else if (fact instanceof DictFact.Merged merged) {
+      each.accept(merged.entries());
+    } else if (fact instanceof DictFact.MergedFor merged) {
+      each.accept(merged.entries());
+    }
+  }
 
   @Override
   protected void change(DictFact fact) {

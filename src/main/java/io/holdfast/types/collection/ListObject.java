@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -161,7 +162,7 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
   public Future<Value> at(List<Value> path, String operation, Value arguments) {
     NestedCall call = new NestedCall(path);
     int place = call.first(this::place);
-    return call.run(Value.of(place), state.items.get(place), operation, arguments,
+    return call.run(Value.of(place), state.items.get(place), operation, arguments, this::admitted,
         (places, facts) -> decide(new ListFact.ChangedWithin(places, facts)));
   }
 
@@ -212,6 +213,23 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
   private static int orderedKind(Value value) {
     return value instanceof IntValue || value instanceof FloatValue || value instanceof BoolValue
         || value instanceof BigIntValue ? 1 : value instanceof StringValue ? 2 : value instanceof BytesValue ? 3 : 0;
+  }
+
+  @Override
+  void addedBy(ListFact fact, Consumer<Value> each) {
+    if (fact instanceof ListFact.Appended appended) {
+      each.accept(appended.item());
+    } else if (fact instanceof ListFact.Inserted inserted) {
+      each.accept(inserted.item());
+    } else if (fact instanceof ListFact.Replaced replaced) {
+      each.accept(replaced.item());
+    } else if (fact instanceof ListFact.Extended extended) {
+      extended.items().forEach(each);
+    } else if (fact instanceof ListFact.RangeReplaced replaced) {
+      replaced.items().forEach(each);
+    } else if (fact instanceof ListFact.StrideReplaced replaced) {
+      replaced.items().forEach(each);
+    }
   }
 
   @Override

@@ -46,7 +46,7 @@ public final class NamespaceObject extends BuiltInObject<NamespaceObject.Namespa
 
   @Override
   public Future<Void> set(Value name, Value value) {
-    commit(new Bound(settable(name), value));
+    commit(new Bound(settable(name), admitted(value)));
     return DONE;
   }
 
@@ -67,6 +67,7 @@ public final class NamespaceObject extends BuiltInObject<NamespaceObject.Namespa
     long added = more.keySet().stream().filter(name -> attributes.find(checked(name)) < 0).count();
     requireRoom(added);
     if (!more.isEmpty()) {
+      more.values().forEach(this::admitted);
       commit(new AllBound(new DictValue(more)));
     }
     return DONE;
@@ -78,7 +79,7 @@ public final class NamespaceObject extends BuiltInObject<NamespaceObject.Namespa
     if (attribute >= 0) {
       return Future.succeededFuture(attributes.value(attribute));
     }
-    commit(new Bound(settable(name), defaultValue));
+    commit(new Bound(settable(name), admitted(defaultValue)));
     return Future.succeededFuture(defaultValue);
   }
 
@@ -87,7 +88,7 @@ public final class NamespaceObject extends BuiltInObject<NamespaceObject.Namespa
     int attribute = attributes.find(text(name));
     boolean same = attribute >= 0 && attributes.value(attribute).equals(expected);
     if (same) {
-      commit(new Bound(name, value));
+      commit(new Bound(name, admitted(value)));
     }
     return Future.succeededFuture(same);
   }
@@ -96,7 +97,7 @@ public final class NamespaceObject extends BuiltInObject<NamespaceObject.Namespa
   public Future<Value> increment(Value name, Value by, Value initial) {
     int attribute = attributes.find(settable(name));
     Value sum = Arithmetic.sum(attribute < 0 ? initial : attributes.value(attribute), by);
-    commit(new Bound(name, sum));
+    commit(new Bound(name, admitted(sum)));
     return Future.succeededFuture(sum);
   }
 

@@ -4,13 +4,14 @@ import io.holdfast.types.state.BuiltInObject;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A list, dict or set: either an object of its own, or a value inside another object that is opened for one operation.
  * Facts of an opened value do not go to a journal; the caller that opened it collects them.
  */
 abstract class Nestable<F> extends BuiltInObject<F> {
-  private List<Object> nested; // the facts made while it stands inside another object; null for one of its own
+  private List<F> nested; // the facts made while it stands inside another object; null for one of its own
 
   /** Marks it as a value inside another object. */
   final void nest() {
@@ -25,8 +26,23 @@ abstract class Nestable<F> extends BuiltInObject<F> {
   abstract Value value();
 
   /** Returns the facts that its operations made. */
-  final List<Object> facts() {
+  final List<F> facts() {
     return nested;
+  }
+
+  /** Passes on the keys and values that the fact brings into the state. */
+  abstract void addedBy(F fact, Consumer<Value> each);
+
+  /** The same for all its {@link #facts}. */
+  final void added(Consumer<Value> each) {
+    nested.forEach(fact -> addedBy(fact, each));
+  }
+
+  /** Checks a fact before it is decided. That of a nested value is checked by the object that contains it. */
+  final void admit(F fact) {
+    if (nested == null) {
+      addedBy(fact, this::admitted);
+    }
   }
 
   /** Applies a fact of its type. */
@@ -37,6 +53,7 @@ abstract class Nestable<F> extends BuiltInObject<F> {
 
   /** Commits a fact, or collects it if this is a value inside another object. */
   final void decide(F fact) {
+    admit(fact);
     if (nested == null) {
       commit(fact);
     } else {

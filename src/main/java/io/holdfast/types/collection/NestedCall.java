@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /** Follows a path from an object to a value inside it, and runs an operation there. */
@@ -97,9 +98,10 @@ final class NestedCall {
   /**
    * Runs the operation on the value at the end of the path.
    *
+   * @param admit throws if the object must not take one of the values that the operation adds
    * @param changed told the places on the way and the facts, when it makes any
    */
-  Future<Value> run(Value firstPlace, Value firstValue, String operation, Value arguments,
+  Future<Value> run(Value firstPlace, Value firstValue, String operation, Value arguments, Consumer<Value> admit,
       BiConsumer<List<Value>, List<Value>> changed) {
     Value found = find(firstPlace, firstValue);
     NestedKind kind = NestedKind.of(found);
@@ -116,6 +118,7 @@ final class NestedCall {
     Nestable<?> nested = kind.open(found);
     Object answer = run(model, nested, bound(arguments));
     if (!nested.facts().isEmpty()) {
+      nested.added(admit);
       changed.accept(places, nested.facts().stream().map(kind::written).toList());
     }
     return Future.succeededFuture(model.resultValue(answer));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -248,11 +249,13 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
 
   private void become(List<Value> removed, Set<Value> added) {
     requireRoom((long) added.size() - removed.size());
+    SetFact addition = new AddedAll(List.copyOf(added));
     if (!removed.isEmpty()) {
+      admit(addition); // or a refusal would leave half of the change
       decide(new RemovedAll(removed));
     }
     if (!added.isEmpty()) {
-      decide(new AddedAll(List.copyOf(added)));
+      decide(addition);
     }
   }
 
@@ -410,6 +413,15 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   }
 
   // ---------------------------------------------------------------- facts
+
+  @Override
+  void addedBy(SetFact fact, Consumer<Value> each) {
+    if (fact instanceof Added added) {
+      each.accept(added.member());
+    } else if (fact instanceof AddedAll added) {
+      added.members().forEach(each);
+    }
+  }
 
   @Override
   protected void change(SetFact fact) {

@@ -35,14 +35,14 @@ public final class ValueObject extends BuiltInObject<ValueObject.ValueFact> impl
 
   @Override
   public Future<Void> set(Value newValue) {
-    commit(new Became(newValue));
+    commit(new Became(admitted(newValue)));
     return DONE;
   }
 
   @Override
   public Future<Value> getAndSet(Value newValue) {
     Value before = value;
-    commit(new Became(newValue));
+    commit(new Became(admitted(newValue)));
     return Future.succeededFuture(before);
   }
 
@@ -50,7 +50,7 @@ public final class ValueObject extends BuiltInObject<ValueObject.ValueFact> impl
   public Future<Boolean> compareAndSet(Value expected, Value newValue) {
     boolean same = value.equals(expected);
     if (same) {
-      commit(new Became(newValue));
+      commit(new Became(admitted(newValue)));
     }
     return Future.succeededFuture(same);
   }
@@ -58,7 +58,7 @@ public final class ValueObject extends BuiltInObject<ValueObject.ValueFact> impl
   @Override
   public Future<Value> add(Value amount) {
     Value sum = Arithmetic.sum(value, amount);
-    commit(new Became(sum));
+    commit(new Became(admitted(sum)));
     return Future.succeededFuture(sum);
   }
 

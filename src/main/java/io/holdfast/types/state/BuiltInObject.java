@@ -3,6 +3,8 @@ package io.holdfast.types.state;
 import io.holdfast.object.Clock;
 import io.holdfast.object.KeptTimes;
 import io.holdfast.object.SharedObject;
+import io.holdfast.object.UnnamedReferences;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,14 @@ public abstract class BuiltInObject<F> extends SharedObject<F> {
   @Override
   protected final void closed() {
     lifetimes.forEach(TimedState::stop);
+  }
+
+  /** Returns a value that is about to become part of the state, unless {@link UnnamedReferences} forbids it. */
+  protected final Value admitted(Value value) {
+    if (isDurable()) {
+      UnnamedReferences.refuseIn(value);
+    }
+    return value;
   }
 
   /** {@link #nowMs}, for {@link Lifetimes}. */
