@@ -5,7 +5,6 @@ import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.OfArray;
 import java.lang.reflect.Array;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -15,6 +14,9 @@ import java.util.Set;
 final class CommonObjects {
   private final FieldLayouts layouts;
   private final Set<String> paths = new HashSet<>(0);
+  private final Set<String> changing = new HashSet<>(0);
+  /** Whether two instances were compared. */
+  boolean isKnown;
 
   CommonObjects(FieldLayouts layouts) {
     this.layouts = layouts;
@@ -22,6 +24,11 @@ final class CommonObjects {
 
   boolean isAt(String path) {
     return !paths.isEmpty() && paths.contains(path);
+  }
+
+  /** Whether one instance could change the object at this path for the others. */
+  boolean mayChangeAt(String path) {
+    return !changing.isEmpty() && changing.contains(path);
   }
 
   /** Compares what the factory has put into the same place of two instances. */
@@ -33,13 +40,11 @@ final class CommonObjects {
         }
       });
     } else if (paths.add(one.path) && mayChange(one)) {
-      layouts.warnings.add(UnfitField.doubt(one.path, "holds an object that the factory gives to other keys too. Each "
-          + "key stores it, and may get a copy of its own back. If it is a dependency, mark the field transient or "
-          + "name it in without(); otherwise make a new one for each key").at(List.of(one.path)));
+      changing.add(one.path);
     }
   }
 
-  /** A guess, which only decides about the warning. The immutable classes of libraries have arrays and caches. */
+  /** A guess. The immutable classes of libraries have arrays and caches. */
   private boolean mayChange(Home home) {
     if (home.layout instanceof ObjectLayout own) {
       return !layouts.classNames.isOfLibrary(own.type)

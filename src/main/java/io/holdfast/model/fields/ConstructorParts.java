@@ -23,12 +23,15 @@ import java.util.Set;
 
 /** Tells one pass of a {@link FieldWriter} which parts of a nested object its constructor would supply again. */
 final class ConstructorParts {
+  private record Doubtful(Object value, Slot slot, String why) {
+  }
+
   /** The functions that this pass has found to be those of their owners' constructors. */
   final Map<Object, Boolean> functions = new IdentityHashMap<>(2);
   /** The data in fields that are not stored. */
   private final Set<Object> unstored = Collections.newSetFromMap(new IdentityHashMap<>(2));
   /** Those of them that a restore loses, unless they are elsewhere in the state. */
-  private final List<Object> doubtful = new ArrayList<>(0);
+  private final List<Doubtful> doubtful = new ArrayList<>(0);
   private final FieldLayouts layouts;
   private final FactoryObjects made;
   private final NestedConstructors constructors;
@@ -56,22 +59,22 @@ final class ConstructorParts {
       return false;
     } else if (!(own instanceof Given)) {
       unstored.add(value);
-      if (!memory.ids.containsKey(value) && !layouts.choice.isRebuilt()
-          && constructors.losesArgument(layout, slot, owner)) {
-        throwUnlessInState(value, notSupplied(layout));
+      if (!memory.ids.containsKey(value) && !slot.isRebuilt && constructors.losesArgument(layout, slot, owner)) {
+        doubtUnlessInState(value, slot, notSupplied(layout) + ", or " + UnstoredFields.REBUILD);
       }
       return !memory.ids.containsKey(value);
     }
     boolean isSupplied = !(owner instanceof Record) && constructorSets(owner, layout, slot, value, (Given) own);
-    if (!isSupplied && !slot.isStored && layouts.constants.name(value) == null) {
-      throw notSupplied(layout);
+    if (!isSupplied && !slot.isStored && !slot.isRebuilt && layouts.constants.name(value) == null) {
+      throw new UnfitField(notSupplied(layout) + ". If that class is not yours, name the field that holds it in "
+          + "without()");
     }
     return isSupplied;
   }
 
-  private static UnfitField notSupplied(ObjectLayout layout) {
-    return new UnfitField("is not stored, and no constructor of " + layout.name() + " would supply it again; set it in "
-        + "a constructor without parameters. If that class is not yours, mark the field that holds it transient");
+  private static String notSupplied(ObjectLayout layout) {
+    return "is not stored, and no constructor of " + layout.name() + " would supply it again; set it in a constructor "
+        + "without parameters";
   }
 
   /** A constructor may have effects, such as drawing a number, so it is tried only if its signature does not tell. */
@@ -91,12 +94,13 @@ final class ConstructorParts {
     return !slot.isStored && unstored.contains(value) && memory.ids.containsKey(value);
   }
 
-  /** Throws the warning or refusal for a field that is left out, once a pass has shown that its object is lost. */
-  void throwUnlessInState(Object value, UnfitField doubt) {
-    if (!unstored.contains(value) || memory.outside.contains(value)) {
-      throw doubt;
+  /** A field that is left out is lost, unless the end of the pass shows that its object is elsewhere in the state. */
+  void doubtUnlessInState(Object value, Slot slot, String why) {
+    if (unstored.contains(value)) {
+      doubtful.add(new Doubtful(value, slot, why));
+    } else {
+      layouts.doubts.add(slot, why);
     }
-    doubtful.add(value);
   }
 
   /** Only the end of a pass shows which objects are in the state. Returns false if the pass has assumed otherwise. */
@@ -110,9 +114,9 @@ final class ConstructorParts {
         wasRight = false;
       }
     }
-    memory.outside.clear();
-    doubtful.stream().filter(object -> progress.get(object) != Progress.WRITTEN).forEach(memory.outside::add);
-    return wasRight && memory.outside.isEmpty();
+    doubtful.stream().filter(each -> progress.get(each.value) != Progress.WRITTEN)
+        .forEach(each -> layouts.doubts.add(each.slot, each.why));
+    return wasRight;
   }
 
   /** Whether it is a collection whose comparator or anonymous class only the constructor of its owner can make. */

@@ -60,7 +60,7 @@ final class ContainerBeans {
     return bean != null && (bean != root && names.containsKey(bean) || isOfSpring(bean.getClass()));
   }
 
-  private static boolean isOfSpring(Class<?> type) {
+  static boolean isOfSpring(Class<?> type) {
     return type != null && (OF_SPRING.contains(type.getName()) || isOfSpring(type.getSuperclass()));
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.fields.FieldLayout.Refused;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.MalformedValue;
@@ -13,9 +14,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The fields of one instance as its state. One thread uses it at a time. */
@@ -31,14 +32,12 @@ public final class DurableFields {
   private final NestedConstructors constructors;
   private final StateMemory memory = new StateMemory();
   private final Bytes bytes = new Bytes();
+  private final InstanceFactory factory; // null if it is unknown
+  private final FieldDoubts doubts;
   private FactoryObjects made;
+  private boolean isFactoryChecked;
   private byte[] last; // the JSON that is stored; null for none
   private int objects = 4; // in that state
-
-  /** As below, for a deployment that only leaves these fields out. */
-  public DurableFields(Object instance, Set<String> without) {
-    this(instance, FieldChoice.NONE.with(Declaration.WITHOUT, without.toArray(String[]::new)));
-  }
 
   /**
    * Looks at an instance that its factory has just made.
@@ -46,39 +45,48 @@ public final class DurableFields {
    * @throws UnfitField if no state of this instance could be stored
    */
   public DurableFields(Object instance, FieldChoice choice) {
-    this(instance, choice, null);
+    this(instance, choice, null, null);
   }
 
-  /** The same with the layouts of other instances, unless those are null. */
-  public DurableFields(Object instance, FieldChoice choice, SharedLayouts shared) {
-    layouts = shared == null ? new FieldLayouts(instance.getClass(), choice, false)
-        : shared.of(instance.getClass(), choice);
+  /**
+   * The same, and checks what the factory has not made for this instance alone.
+   *
+   * @param shared the layouts of the factory's other instances; null if it has no others
+   */
+  public DurableFields(Object instance, FieldChoice choice, InstanceFactory factory, SharedLayouts shared) {
+    Class<?> root = instance.getClass();
+    layouts = shared == null ? new FieldLayouts(root, choice, factory, false) : shared.of(root, choice, factory);
+    this.factory = factory;
     beans = choice.beans();
+    doubts = new FieldDoubts(root);
     constructors = new NestedConstructors(layouts);
     made = new FactoryObjects(instance, layouts, beans, null);
-    requireFields(instance.getClass(), choice.named(Declaration.WITHOUT), "without()");
-    requireFields(instance.getClass(), choice.named(Declaration.ONLY), "only()");
+    Stream.of(Declaration.WITHOUT, Declaration.ONLY, Declaration.STORING, Declaration.REBUILDING)
+        .forEach(each -> requireFields(root, each));
     if (made.root == null) {
-      throw new UnfitField("is a " + instance.getClass().getName() + ", " + (layouts.of(instance.getClass())
-          instanceof Refused refused ? refused.why() : "which cannot take a stored state") + "; keep the data in "
-          + "fields of a class of your own");
+      throw new UnfitField("is a " + root.getName() + ", " + (layouts.of(root) instanceof Refused refused
+          ? refused.why() : "which cannot take a stored state") + "; keep the data in fields of a class of your own");
+    } else if (shared != null && !layouts.common.isKnown) {
+      factory.lookAtTwin(this::compareWith);
+      layouts.common.isKnown = true;
     }
   }
 
-  private void requireFields(Class<?> root, Set<String> names, String option) {
-    for (String name : names) {
-      if (!name.contains(".") && !(layouts.of(root) instanceof ObjectLayout own
-          && own.slots.stream().anyMatch(slot -> slot.name.equals(name)))) {
-        throw new UnfitField("has no field '" + name + "'; correct the name in " + option);
+  private void requireFields(Class<?> root, Declaration declaration) {
+    for (String name : layouts.choice.named(declaration)) {
+      if (!name.contains(".") && !(declaration == Declaration.STORING && name.equals(FieldChoice.INSTANCE))
+          && Stream.<Class<?>>iterate(root, each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
+              .flatMap(each -> Stream.of(each.getDeclaredFields())).noneMatch(field -> field.getName().equals(name))) {
+        throw new UnfitField("has no field '" + name + "'; correct the name in " + declaration.method() + "()");
       }
     }
   }
 
-  /**
-   * Tells the shared layouts which objects this instance has in common with another that the factory has just made.
-   * Call it before the first restore with those layouts.
-   */
-  public void compareWith(Object twin) {
+  /** Only a second instance shows what the factory gives to all of them. */
+  private void compareWith(Object twin) {
+    if (twin == made.root.object) {
+      throw UnfitField.saying("its factory has returned the same instance twice; let it make a new one");
+    }
     FactoryObjects other = new FactoryObjects(twin, layouts, beans, null);
     if (other.root != null) {
       layouts.common.find(made.root, other.root);
@@ -91,19 +99,6 @@ public final class DurableFields {
     bytes.limit = mostBytes;
   }
 
-  /**
-   * Where a copy may differ, each with the path of a field and a remedy, as in "its field index is transient…". The
-   * set grows as states are written and restored.
-   */
-  public Set<String> warnings() {
-    return layouts.warnings.texts();
-  }
-
-  /** The classes whose fields the states have held so far, in the order in which they were met. */
-  public List<Class<?>> classes() {
-    return layouts.classes;
-  }
-
   /** The paths of the fields that come from the factory. */
   public Set<String> leftOut() {
     return made.leftOut();
@@ -113,7 +108,7 @@ public final class DurableFields {
    * Gives the instance a stored state. Call it at most once, before any of the instance's methods.
    *
    * @return the stored fields that the classes do not have. They stay in the state
-   * @throws UnfitField if a field cannot take what is stored; the instance is then of no use
+   * @throws UnfitField if a field cannot take what is stored, or is in doubt; the instance is then of no use
    */
   public Set<String> restore(DictValue state) {
     last = ValueJson.toBytes(state);
@@ -121,11 +116,25 @@ public final class DurableFields {
     if (made.hasBeans) { // the state decides which of them are data
       made = new FactoryObjects(made.root.object, layouts, beans, state);
     }
+    layouts.doubts = doubts;
+    checkFactory();
+    Set<String> unknown;
     try {
-      return new FieldReader(layouts, made, constructors, memory).readInstance(state);
+      unknown = new FieldReader(layouts, made, constructors, memory).readInstance(state, factory);
     } catch (StackOverflowError e) {
       throw new UnfitField("has stored objects that are nested too deep to be read in the present order of the fields; "
           + "declare the fields in their earlier order");
+    }
+    if (!doubts.isEmpty()) {
+      changed(); // which refuses, and names those of the classes too
+    }
+    return unknown;
+  }
+
+  private void checkFactory() {
+    if (!isFactoryChecked) {
+      isFactoryChecked = true;
+      new FactoryDoubts(layouts, made).find();
     }
   }
 
@@ -135,25 +144,32 @@ public final class DurableFields {
    * @throws UnfitField as {@link #restore} does
    */
   public void hookHasRun() {
-    for (Keyed.Unfinished each : memory.awaitingHook) {
-      String warning = ((ItemsToFill) each.collection()).asItIs().finish();
-      if (warning != null) {
-        layouts.warnings.add(UnfitField.doubt(each.path(), warning).at(each.path()));
-      }
-    }
+    layouts.doubts = doubts;
+    memory.awaitingHook.forEach(each -> each.doubt(((ItemsToFill) each.collection()).asItIs().finish(), layouts));
     memory.awaitingHook.clear();
+    doubts.refuse();
   }
 
   /**
    * Reads the fields.
    *
    * @return null if the state is the one that was last returned or restored
-   * @throws UnfitField if a copy would differ, or is too large
+   * @throws UnfitField if a copy may differ, or is too large
    */
   public DictValue changed() {
-    while (!write()) {
-      // The pass has learnt something, such as that an object is reachable twice.
+    layouts.doubts = doubts;
+    checkFactory();
+    try {
+      while (!write()) {
+        // The pass has learnt something, such as that an object is reachable twice.
+      }
+    } catch (UnfitField unfit) {
+      if (doubts.isEmpty() || unfit.isTooLarge()) {
+        throw unfit;
+      }
+      doubts.add(unfit);
     }
+    doubts.refuse();
     if (last != null && Arrays.equals(last, 0, last.length, bytes.all, 0, bytes.length)) {
       return null;
     }
@@ -169,12 +185,6 @@ public final class DurableFields {
       boolean isWhole = writer.writeInstance();
       objects = writer.objects();
       return isWhole;
-    } catch (UnfitField unfit) {
-      if (unfit.subject() == null) {
-        throw unfit;
-      }
-      layouts.warnings.add(unfit);
-      return false;
     } catch (MalformedValue beyondLimits) {
       throw new UnfitField("has a value that cannot be stored: " + beyondLimits.getMessage());
     } catch (IOException e) {

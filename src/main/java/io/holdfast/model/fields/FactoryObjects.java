@@ -10,6 +10,8 @@ import io.holdfast.model.fields.FieldLayout.Scalar;
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.text.Collator;
+import java.text.Format;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,8 +42,10 @@ final class FactoryObjects {
     final Map<String, Home> children = new LinkedHashMap<>();
     /** The functions and monitors in its fields. */
     final Map<String, Object> given = new HashMap<>();
-    /** By their names: how the fields began that may be left out. */
+    /** By their names: how its fields of addresses began. */
     final Map<String, UnstoredFields.Start> starts = new HashMap<>();
+    /** By their names: what the fields held that are not stored; null where that was too much. */
+    final Map<String, List<Object>> data = new HashMap<>();
     /** Its collections of beans, each of which is a dependency until a call changes it. */
     final Map<String, Object> beanLists = new HashMap<>();
     /** Its data in the state that is being restored. Null unless the factory has supplied a bean. */
@@ -60,8 +64,14 @@ final class FactoryObjects {
    * An object to look at.
    *
    * @param parent null unless only fields lead to it from the root
+   * @param holder the nearest field of the user's classes that leads to it; null for none
+   * @param isDeclared whether a field that leads to it is declared as state
    */
-  private record Visit(Object object, String path, Home parent, String name, int depth) {
+  private record Visit(Object object, String path, Home parent, String name, int depth, Slot holder,
+      boolean isDeclared) {
+    Visit ofPart(Object part, String itsPath, Home home) {
+      return new Visit(part, itsPath, home, "", home == null ? 0 : depth + 1, holder, isDeclared);
+    }
   }
 
   /** A collection of addresses or beans, which is a dependency until a call changes it. */
@@ -70,6 +80,10 @@ final class FactoryObjects {
 
   final Home root;
   boolean hasBeans;
+  /** The undeclared fields that lead to an object which the factory has not made for this instance alone. */
+  final Map<Slot, Object> handed = new LinkedHashMap<>(2);
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
+  private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private final FieldLayouts layouts;
   private final ContainerBeans beans;
   private final Map<Object, String> paths = new IdentityHashMap<>(2); // of what is never stored
@@ -83,9 +97,8 @@ final class FactoryObjects {
     this.layouts = layouts;
     beans = new ContainerBeans(ofContainer, instance, state);
     Home above = new Home(null, null);
-    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
     List<Visit> unstored = new ArrayList<>();
-    Deque<Visit> inFields = new ArrayDeque<>(List.of(new Visit(instance, "", above, "", 0)));
+    Deque<Visit> inFields = new ArrayDeque<>(List.of(new Visit(instance, "", above, "", 0, null, false)));
     Deque<Visit> inItems = new ArrayDeque<>(); // later, so that an object with a field of its own gets a home
     while (!inFields.isEmpty() || !inItems.isEmpty()) {
       Visit next = inFields.isEmpty() ? inItems.poll() : inFields.poll();
@@ -94,23 +107,62 @@ final class FactoryObjects {
           || beans.include(next.object) && !isStoredBean(next)) {
         give(next);
       } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
-        look(next, layout, visit -> (visit.parent == null ? inItems : inFields).add(visit), unstored::add);
+        look(noteIfHanded(next), layout, visit -> (visit.parent == null ? inItems : inFields).add(visit), unstored::add);
       }
     }
     unstored.stream().filter(visit -> !seen.contains(visit.object)).forEach(this::give);
     root = above.children.get("");
+    if (root != null) {
+      noteData(root);
+    }
   }
 
-  /** A program that stored a bean's data before it had told Holdfast of its beans must keep that data. */
+  /** A bean is state if the deployment says so. If a stored state has its data, the deployment has to say it. */
   private boolean isStoredBean(Visit bean) {
     hasBeans = true;
-    Value stored = bean.parent == null ? null : beans.storedIn(bean.parent, bean.name);
-    if (stored != null && !stored.equals(DictValue.of()) && !beans.include(bean.parent.object)) {
-      layouts.warnings.add(UnfitField.doubt(bean.path, "holds a bean, but the state already has its data, so that is "
-          + "still stored and restored; name the field in without() if the bean is only a dependency")
-          .at(List.of(bean.path)));
+    return bean.holder != null && bean.holder.isState && bean.parent != null && bean.holder.name.equals(bean.name)
+        || bean.parent != null && beans.storedIn(bean.parent, bean.name) != null || beans.isReferredInto(bean.path);
+  }
+
+  /** The parts of such an object need no declaration of their own. */
+  private Visit noteIfHanded(Visit visit) {
+    if (visit.holder == null || visit.isDeclared || !layouts.handed.include(visit.object)
+        && !beans.include(visit.object) && !(visit.parent != null && layouts.common.mayChangeAt(visit.path))) {
+      return visit;
     }
-    return stored != null || beans.isReferredInto(bean.path);
+    handed.putIfAbsent(visit.holder, visit.object);
+    return new Visit(visit.object, visit.path, visit.parent, visit.name, visit.depth, visit.holder, true);
+  }
+
+  private void noteData(Home home) {
+    if (home.layout instanceof ObjectLayout layout) {
+      for (Slot slot : layout.slots) {
+        Object value = slot.get(home.object);
+        if (UnstoredFields.isWatched(slot) && (!slot.isStored || value instanceof Format || value instanceof Collator)) {
+          home.data.put(slot.name, UnstoredFields.dataOf(value, layouts, this));
+        }
+      }
+    }
+    home.children.values().forEach(this::noteData);
+  }
+
+  /** Whether the factory has made it, and it is stored. */
+  boolean isInState(Object object) {
+    return seen.contains(object);
+  }
+
+  /** Whether a restore gives this very object its data. */
+  boolean isFilled(Object object) {
+    return filled.contains(object);
+  }
+
+  boolean isBean(Object object) {
+    return beans.include(object);
+  }
+
+  /** For an object in a field that is not stored: whether it belongs to the application, and not to the instance. */
+  boolean isDependency(Object object) {
+    return layouts.handed.include(object) || beans.include(object);
   }
 
   private void give(Visit visit) {
@@ -135,46 +187,53 @@ final class FactoryObjects {
       visit.parent.children.put(visit.name, home);
       home.stored = beans.storedIn(visit.parent, visit.name);
       home.path = visit.path;
-      home.isCommon = visit.parent.isCommon || visit.depth > 0 && layouts.common.isAt(visit.path);
+      if (!(layout instanceof Holding holding) || holding.fill() != null) {
+        filled.add(object);
+      }
+      // A restore that is going to be refused must not overwrite what the factory was handed.
+      home.isCommon = visit.parent.isCommon || visit.depth > 0 && layouts.common.isAt(visit.path)
+          || handed.containsKey(visit.holder);
     }
     String path = visit.path.length() > LONGEST_PATH ? visit.path : visit.path.isEmpty() ? "" : visit.path + ".";
     if (layout instanceof Holding holding && holding.sharesPart()) {
-      stored.accept(new Visit(partOf(object, holding), visit.path, home, "", visit.depth + 1));
+      stored.accept(visit.ofPart(partOf(object, holding), visit.path, home));
     } else if (layout instanceof ObjectLayout fields) {
       for (Slot slot : fields.slots) {
         Object value = slot.get(object);
-        if (home != null && !slot.isNamed && (!slot.isStored || !slot.type.isPrimitive())) {
-          home.starts.put(slot.name, UnstoredFields.startOf(slot, value, layouts));
+        if (home != null && slot.holdsAddresses) {
+          home.starts.put(slot.name, UnstoredFields.withContents(value));
         }
         if (slot.holdsAddresses && value != null && !StoredAddresses.include(value)) {
           byPath.put(path + slot.name, value);
-          addressLists.putIfAbsent(value,
-              new AddressList(path + slot.name, UnstoredFields.startOf(slot, value, layouts)));
+          addressLists.putIfAbsent(value, new AddressList(path + slot.name, UnstoredFields.withContents(value)));
           listedAddresses.addAll(UnstoredFields.itemsOf(value));
         } else if (home != null && slot.isStored && beans.fill(value)) {
           home.beanLists.put(slot.name, value);
           byPath.put(path + slot.name, value);
           addressLists.putIfAbsent(value, new AddressList(path + slot.name, UnstoredFields.withContents(value)));
         }
+        boolean isConfiguration = slot.holdsAddresses || home != null && home.beanLists.containsKey(slot.name);
         (slot.isStored ? stored : unstored).accept(new Visit(value,
-            path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1));
+            path.length() > LONGEST_PATH ? path : path + slot.name, home, slot.name, visit.depth + 1,
+            slot.isOfLibrary && visit.holder != null ? visit.holder : slot,
+            visit.isDeclared || slot.isState || isConfiguration));
       }
     }
     Items items = layout instanceof ObjectLayout fields ? fields.base : layout instanceof Items own ? own : null;
     if (items != null && SortedParts.orderOf(object) != null) {
-      unstored.accept(new Visit(SortedParts.orderOf(object), path + "comparator()", null, "", 0));
+      unstored.accept(visit.ofPart(SortedParts.orderOf(object), path + "comparator()", null));
     }
     if (layout instanceof Items && object instanceof Map<?, ?> map) {
-      map.forEach((key, item) -> stored.accept(new Visit(item, visit.path + "[" + keyText(key) + "]", null, "", 0)));
+      map.forEach((key, item) -> stored.accept(visit.ofPart(item, visit.path + "[" + keyText(key) + "]", null)));
     } else if (layout instanceof Items || layout instanceof OfArray && object instanceof Object[]) {
       int place = 0;
       for (Object item : object instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) object) {
-        stored.accept(new Visit(item, visit.path + "[" + place++ + "]", null, "", 0));
+        stored.accept(visit.ofPart(item, visit.path + "[" + place++ + "]", null));
       }
     }
   }
 
-  private static Object partOf(Object holder, Holding layout) {
+  static Object partOf(Object holder, Holding layout) {
     try {
       return layout.part().apply(holder);
     } catch (UnfitField hidden) {

@@ -1,5 +1,6 @@
 package io.holdfast.model.fields;
 
+import io.holdfast.model.OperationModel;
 import java.lang.reflect.Field;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -14,10 +15,13 @@ import org.jetbrains.annotations.ApiStatus;
  * Class.field} for any class in the state.
  *
  * @param beans the objects of the application's container by their names, which are dependencies
+ * @param author the class that has the factory; null if it is unknown
  */
 @ApiStatus.Internal
-public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Object> beans) {
-  public static final FieldChoice NONE = new FieldChoice(Map.of(), Map.of());
+public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Object> beans, Class<?> author) {
+  public static final FieldChoice NONE = new FieldChoice(Map.of(), Map.of(), null);
+  /** The name of the instance itself, such as a set, which is in no field. */
+  static final String INSTANCE = "this";
 
   /** Each is the method of {@code SharedVerticle} that has its name. */
   public enum Declaration {
@@ -33,33 +37,57 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
     more.putAll(names);
     more.put(declaration,
         Stream.concat(named(declaration).stream(), Stream.of(fields)).collect(Collectors.toUnmodifiableSet()));
-    return new FieldChoice(more, beans);
+    return new FieldChoice(more, beans, author);
   }
 
   public FieldChoice withBeans(Map<String, Object> ofContainer) {
-    return new FieldChoice(names, ofContainer);
+    return new FieldChoice(names, ofContainer, author);
+  }
+
+  /** @param factory the user's lambda or object. One of Holdfast's own says nothing about the application */
+  public FieldChoice madeBy(Object factory) {
+    Class<?> source = CalledMethods.sourceOf(factory.getClass());
+    return new FieldChoice(names, beans, OperationModel.isOfHoldfast(source) ? null : source);
+  }
+
+  /** Whether a class has neither the vendor nor the jar of the factory. */
+  boolean isForeign(Class<?> type) {
+    return author != null && !HandedObjects.isBeside(type, author);
   }
 
   public Set<String> named(Declaration declaration) {
     return names.getOrDefault(declaration, Set.of());
   }
 
+  /** The name that a declaration would give the field. */
+  static String nameOf(Field field, Class<?> root) {
+    return field.getDeclaringClass().isAssignableFrom(root) ? field.getName() : fullName(field);
+  }
+
+  private static String fullName(Field field) {
+    return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+  }
+
+  boolean declares(Declaration declaration, Field field, Class<?> root) {
+    Set<String> fields = named(declaration);
+    return !fields.isEmpty() && (fields.contains(fullName(field)) || fields.contains(nameOf(field, root)));
+  }
+
   /** @param owner the class of the object that has the field, which may inherit it */
   public boolean leavesOut(Field field, Class<?> owner, Class<?> root) {
-    Set<String> without = named(Declaration.WITHOUT);
+    if (declares(Declaration.WITHOUT, field, root)) {
+      return true;
+    }
     Set<String> only = named(Declaration.ONLY);
     String declaring = field.getDeclaringClass().getSimpleName() + ".";
     String own = owner.getSimpleName() + ".";
-    if (without.contains(declaring + field.getName())
-        || without.contains(field.getName()) && field.getDeclaringClass().isAssignableFrom(root)) {
-      return true;
-    }
     return only.stream().anyMatch(name -> name.contains(".") ? name.startsWith(declaring) || name.startsWith(own)
         : owner == root) && !only.contains(declaring + field.getName()) && !only.contains(own + field.getName())
         && !(owner == root && only.contains(field.getName()));
   }
 
-  public boolean isRebuilt() {
+  /** Whether a hook computes some fields after each restore. */
+  public boolean hasRebuilt() {
     return !named(Declaration.REBUILDING).isEmpty();
   }
 }

@@ -1,10 +1,12 @@
 package io.holdfast.model.fields;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.fields.FieldLayout.Given;
 import io.holdfast.model.fields.FieldLayout.OfArray;
 import io.holdfast.model.fields.FieldLayout.Refused;
 import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -23,19 +25,42 @@ final class FieldLayouts {
   final boolean isShared;
   final StoredClasses classNames;
   final StaticConstants constants;
-  final FieldWarnings warnings = new FieldWarnings();
+  final ObjectParts parts;
+  final HandedObjects handed;
+  /** Those of the state that is being written or read. */
+  FieldDoubts doubts;
   final CommonObjects common = new CommonObjects(this);
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
-  private final Class<?> root;
+  final Class<?> root;
   private final Map<Class<?>, FieldLayout> byClass = new IdentityHashMap<>();
 
-  FieldLayouts(Class<?> root, FieldChoice choice, boolean isShared) {
+  FieldLayouts(Class<?> root, FieldChoice choice, InstanceFactory factory, boolean isShared) {
     this.isShared = isShared;
     this.root = root;
     this.choice = choice;
     classNames = new StoredClasses(root);
     constants = new StaticConstants(classNames);
+    parts = new ObjectParts(type -> !RemoteTypes.isOfJdk(type) && !classNames.isOfLibrary(type));
+    handed = new HandedObjects(factory == null ? null : factory.code(), root);
+  }
+
+  /** @param slot null for the instance itself */
+  boolean isState(Slot slot) {
+    return slot == null ? choice.named(Declaration.STORING).contains(FieldChoice.INSTANCE) : slot.isState;
+  }
+
+  /** An object of this class is being written. Unless the class is in doubt, that is its last check. */
+  void meet(ObjectLayout layout) {
+    if (!classes.contains(layout.type)) {
+      classes.add(layout.type);
+    }
+    if (layout.doubts == null) {
+      layout.doubts = new FieldDoubts(root);
+      ClassDoubts.find(layout.type, root, choice, classes, layout.doubts);
+    }
+    doubts.addAll(layout.doubts);
+    layout.wasWritten = layout.doubts.isEmpty();
   }
 
   static Class<?> boxed(Class<?> type) {
@@ -50,7 +75,9 @@ final class FieldLayouts {
       classNames.note(type);
       constants.note(type);
       if (known instanceof ObjectLayout own) {
-        own.slots.forEach(slot -> slot.isOfLibrary = classNames.isOfLibrary(slot.field.getDeclaringClass()));
+        own.slots.forEach(slot -> slot.isOfLibrary |= classNames.isOfLibrary(slot.field.getDeclaringClass()));
+        own.keepsNanoTime = own.slots.stream().anyMatch(slot -> slot.isOfLibrary && slot.isStored
+            && ClassDoubts.holdsLongs(slot.type)) && CalledMethods.readsNanoTime(type);
       }
     }
     return known;
@@ -75,7 +102,7 @@ final class FieldLayouts {
     } else if (type.isInterface() || RemoteTypes.isOfJdk(type) && type != Object.class) {
       return new Refused(type.getName(), "whose fields are closed");
     }
-    return ObjectLayout.of(type, field -> choice.leavesOut(field, type, root));
+    return ObjectLayout.of(type, choice, root);
   }
 
   /** The layout of an object whose stored form names no class; null if the declaration does not say it. */

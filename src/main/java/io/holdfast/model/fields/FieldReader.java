@@ -47,7 +47,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -64,19 +63,23 @@ final class FieldReader {
   private final Deque<Runnable> deep = new ArrayDeque<>();
   private final List<Unfinished> keyed = new ArrayList<>();
   private final Deque<String> path = new ArrayDeque<>();
-  private final Set<String> unknown = new TreeSet<>();
+  private final FieldChanges changes;
+  private final FactorySettings settings;
   private final NestedObjects nested;
+  private Slot holder; // the nearest field of the user's classes around the place that is being read
   private JavaType bound = ANY; // what the place admits that is being read
 
   FieldReader(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors, StateMemory memory) {
     this.layouts = layouts;
     this.made = made;
-    nested = new NestedObjects(layouts, constructors, path);
+    nested = new NestedObjects(layouts, constructors);
+    changes = new FieldChanges(layouts);
+    settings = new FactorySettings(layouts);
     this.memory = memory;
   }
 
   /** Returns the stored fields that the classes do not have, each with its class. */
-  Set<String> readInstance(DictValue state) {
+  Set<String> readInstance(DictValue state, InstanceFactory factory) {
     index(state);
     if (state.get(MORE) instanceof ListValue more) {
       more.items().forEach(each -> memory.deep.add(idIn((DictValue) each)));
@@ -93,7 +96,8 @@ final class FieldReader {
       memory.stored.clear();
       memory.read.clear();
     }
-    return unknown;
+    settings.check(factory);
+    return changes.check();
   }
 
   /**
@@ -117,12 +121,13 @@ final class FieldReader {
     for (Unfinished each : keyed) {
       try {
         boolean isDone = !troubled.contains(each) && (memory.stored.isEmpty() || isComplete(each.collection()));
-        String warning = isDone ? null : each.collection().finish();
-        if (layouts.choice.isRebuilt() && each.collection() instanceof ItemsToFill items
-            && items.mayNeedHook(layouts)) {
+        String doubt = isDone ? null : each.collection().finish();
+        // Keys that a call has made equal are missed by a local instance, too.
+        boolean isExact = each.collection() instanceof ItemsToFill items && !items.mayNeedHook(layouts);
+        if (!isExact && layouts.choice.hasRebuilt() && each.collection() instanceof ItemsToFill) {
           memory.awaitingHook.add(each);
-        } else if (warning != null) {
-          layouts.warnings.add(UnfitField.doubt(each.path(), warning).at(each.path()));
+        } else if (!isExact) {
+          each.doubt(doubt, layouts);
         }
       } catch (UnfitField unfit) {
         throw unfit.at(each.path());
@@ -139,7 +144,7 @@ final class FieldReader {
   }
 
   private void finishLater(Keyed collection) {
-    keyed.add(new Unfinished(collection, List.copyOf(path)));
+    keyed.add(new Unfinished(collection, List.copyOf(path), holder));
   }
 
   private static Long idIn(DictValue stored) {
@@ -208,7 +213,13 @@ final class FieldReader {
   // ---------------------------------------------------------------- one value
 
   private Object field(Slot slot, Value stored, Home home) {
-    return part(slot.name, stored, slot.type, slot.type, home);
+    Slot outer = holder;
+    holder = slot.isOfLibrary && outer != null ? outer : slot;
+    try {
+      return part(slot.name, stored, slot.type, slot.type, home);
+    } finally {
+      holder = outer;
+    }
   }
 
   /** @param admitted as {@link Bounds} derives it from the collection's place */
@@ -327,11 +338,10 @@ final class FieldReader {
   private Object constantOrCopy(Object constant, Object copy, DictValue stored) {
     if (SameData.in(constant, copy, layouts)) {
       return constant;
-    } else if (!(constant instanceof Collection || constant instanceof Map)) {
-      String name = ((StringValue) stored.get(IS)).value();
-      layouts.warnings.add(UnfitField.doubt(name, "held the constant " + name + ", whose data differs in this JVM. So "
-          + "it has a copy of the stored data, and == is false; give the constant the same data in each JVM, or "
-          + "compare with equals()").at(List.copyOf(path)));
+    } else if (!(constant instanceof Collection || constant instanceof Map) && !layouts.isState(holder)) {
+      layouts.doubts.add(holder, "held the constant " + ((StringValue) stored.get(IS)).value() + ", whose data differs "
+          + "in this JVM; give the constant the same data in each JVM, or declare storing(NAME) to get a copy with the "
+          + "stored data, for which == is false");
     }
     return copy;
   }
@@ -499,6 +509,8 @@ final class FieldReader {
     Object record = JdkAccess.IS_OPEN ? remember(stored, NestedConstructors.bare(layout.type))
         : nested.constructRecord(layout, components.get());
     keepUnknown(record, layout, stored, used);
+    IntStream.range(0, values.size()).filter(place -> values.get(place) == null)
+        .forEach(place -> changes.lacks(layout.slots.get(place), null));
     if (JdkAccess.IS_OPEN) {
       nowOrLater(stored, () -> nested.fillRecord(record, layout, components.get(), values));
     }
@@ -535,11 +547,19 @@ final class FieldReader {
     Object ofFactory = home == null ? null : home.object;
     Object object = remember(given, home != null ? inPlace(home, layout) : nested(layout, fields, children));
     keepUnknown(object, layout, stored, used);
+    if (fields.size() < layout.slots.size()) {
+      layout.slots.stream().filter(slot -> !fields.containsKey(slot) && (home == null
+              || !home.given.containsKey(slot.name) && !home.beanLists.containsKey(slot.name)))
+          .forEach(slot -> changes.lacks(slot, slot.get(object)));
+    }
     JavaType admitted = bound.isContainerType() ? bound : ANY;
     nowOrLater(stored, () -> {
       Map<Slot, Object> values = new LinkedHashMap<>();
       fields.forEach((slot, value) -> {
         values.put(slot, field(slot, value, children.get(slot.name)));
+        if (home != null) {
+          settings.compare(home, slot, slot.get(object), values.get(slot));
+        }
         slot.set(object, values.get(slot));
       });
       if (layout.base != null) {
@@ -594,11 +614,8 @@ final class FieldReader {
   private void keepUnknown(Object object, ObjectLayout layout, DictValue stored, Set<String> used) {
     stored.entries().forEach((key, value) -> {
       String name = ((StringValue) key).value();
-      if (!name.startsWith("@") && !used.contains(name)) {
+      if (!name.startsWith("@") && !used.contains(name) && changes.keeps(layout, name, value)) {
         memory.unknown.computeIfAbsent(object, first -> new LinkedHashMap<>()).put(name, value);
-        if (!(value instanceof DictValue renamed && renamed.get(NOW) != null)) {
-          unknown.add(layout.type.getSimpleName() + "." + name);
-        }
       }
     });
   }

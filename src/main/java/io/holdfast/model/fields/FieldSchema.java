@@ -80,7 +80,7 @@ public final class FieldSchema {
   /** Only a sealed class tells which further fields its objects may have. */
   private void addFields(Class<?> type, boolean isOptional, Map<Value, Value> fields) {
     if (!type.isInterface() && !RemoteTypes.isOfJdk(type)
-        && ObjectLayout.of(type, field -> choice.leavesOut(field, type, root)) instanceof ObjectLayout layout) {
+        && ObjectLayout.of(type, choice, root) instanceof ObjectLayout layout) {
       layout.slots.stream().filter(slot -> slot.isStored).forEach(slot -> {
         Map<Value, Value> field = new LinkedHashMap<>(describe(slot.type).entries());
         field.putAll(DictValue.of("x-attribute", Names.snakeCase(slot.name), "x-omitted", isOptional).entries());

@@ -57,15 +57,15 @@ final class FieldWriter {
   /** The same for a record. That is later, because constructors and constants want their records whole. */
   private static final int DEEP_RECORD = 80;
   static final int DEEPEST = 90;
-  private static final String LEAVE_OUT = "; keep its data in another type. Or mark the field transient, or name it "
-      + "in without(), if the factory supplies it";
+  private static final String LEAVE_OUT = "; keep its data in another type, or name the field in without() if the "
+      + "factory supplies it";
 
   /** Who makes the object in a place, when the state is read. */
   private enum Maker {
     READER, FACTORY, CONSTRUCTOR
   }
 
-  private record DeepObject(Object object, TableContext hashing) {
+  private record DeepObject(Object object, TableContext hashing, Slot holder) {
   }
 
   private final FieldLayouts layouts;
@@ -83,8 +83,7 @@ final class FieldWriter {
   private final Map<Class<?>, Items> usualCollections = new IdentityHashMap<>(2);
   private TableContext hashing = TableContext.NONE;
   private int knownClasses = -1;
-  private final Set<Slot> withAddresses = new HashSet<>(0);
-  private int addresses; // written so far
+  private Slot holder; // the nearest field of the user's classes around the place that is being written
   private boolean hasNewIds;
   private JavaType lastDeclared; // items mostly have one class, and this spares their lookups
   private FieldLayout lastUsual;
@@ -97,7 +96,7 @@ final class FieldWriter {
     this.out = out;
     progress = new MetObjects(expectedObjects);
     ofConstructors = new ConstructorParts(layouts, made, constructors, memory, progress);
-    unstored = new UnstoredFields(layouts, constructors);
+    unstored = new UnstoredFields(layouts, made, constructors);
   }
 
   /** Returns false if the JSON is of no use, because an object turned out to need a number after it was written. */
@@ -114,6 +113,7 @@ final class FieldWriter {
       for (Object next = deep.poll(); next != null; next = deep.poll()) {
         if (next instanceof DeepObject one) {
           hashing = one.hashing;
+          holder = one.holder;
           define(one.object, layouts.of(one.object.getClass()), ANY, null, Maker.READER);
         } else {
           unknownEntries((DictValue) next);
@@ -124,7 +124,6 @@ final class FieldWriter {
     out.writeEndObject();
     hasNewIds |= !ofConstructors.wasRight();
     if (!hasNewIds) { // forget the objects that have left the state
-      withAddresses.forEach(slot -> slot.hasStoredAddresses = true);
       memory.ids = ids;
       memory.unknown = unknown;
       memory.ofConstructors = ofConstructors.functions;
@@ -142,7 +141,7 @@ final class FieldWriter {
     if (home.layout instanceof ObjectLayout layout) {
       for (Slot slot : layout.slots) {
         Home child = home.children.get(slot.name);
-        if (child != null && child.object == slot.get(home.object) && !slot.isGivenUp
+        if (child != null && child.object == slot.get(home.object)
             && !(slot.holdsAddresses && made.pathOf(child.object) != null)
             && !made.hasBeanList(home, slot.name, child.object)) {
           reserve(child);
@@ -179,7 +178,6 @@ final class FieldWriter {
       } else if (layout instanceof Given && StoredProxies.include(object, made)) {
         ValueJson.write(out, StoredProxies.write(object));
       } else if (layout instanceof Given && isStoredAddress(object)) {
-        addresses++;
         ValueJson.write(out, StoredAddresses.write(object));
       } else if (home != null && home.object == object) {
         define(object, layout, declared, home, Maker.FACTORY);
@@ -196,7 +194,7 @@ final class FieldWriter {
   /** @param replaces whether a reader would take it for the contents of what the factory has put there */
   private void scalar(Object object, Scalar scalar, Class<?> wanted, boolean replaces) throws IOException {
     if (hashing != TableContext.NONE) {
-      hashing.checkScalar(object, layouts.warnings);
+      hashing.checkScalar(object, layouts.doubts);
     }
     Value value = scalar.write().apply(object);
     boolean isDeclared = wanted.isPrimitive() || wanted == scalar.type();
@@ -232,14 +230,14 @@ final class FieldWriter {
     String constant = given != null ? layouts.constants.ownName(object) : constantName(object);
     if (given != null || constant != null && !isCopied(object, layout)) {
       if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
-        hashing.check(layouts.warnings);
+        hashing.check(layouts.doubts);
       }
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
     } else if (depth() > DEEP && layout instanceof ObjectLayout own && own.base == null && constant == null
         && !isMadeLast(object) && (!(object instanceof Record) || depth() > DEEP_RECORD)) {
-      deep.add(new DeepObject(object, hashing));
+      deep.add(new DeepObject(object, hashing, holder));
       reference(SAME, Value.of(idOf(object)));
       return true;
     }
@@ -501,29 +499,26 @@ final class FieldWriter {
 
   private void fields(Object object, ObjectLayout layout, Home home, Maker maker) throws IOException {
     TableContext outer = hashing;
-    outer.checkObject(layout, layouts.warnings);
+    outer.checkObject(layout, layouts.doubts);
     hashing = outer.inside(layout);
     if (!layout.wasWritten && layout.type != Object.class) {
-      layout.wasWritten = true;
-      layouts.classes.add(layout.type);
+      layouts.meet(layout);
+    }
+    Slot outerHolder = holder;
+    if (layout.keepsNanoTime && !layouts.isState(holder)) {
+      layouts.doubts.add(holder, "has a " + layout.name() + " in it, which " + ClassDoubts.HAS_NANO_TIME + "; declare "
+          + "without(NAME) if it may start afresh, or storing(NAME) if that time does not matter");
     }
     Map<String, Value> kept = memory.unknown.isEmpty() ? null : memory.unknown.get(object);
     for (Slot slot : layout.slots) {
+      holder = slot.isOfLibrary && outerHolder != null ? outerHolder : slot;
       try {
-        if (!slot.isGivenUp && (kept == null || slot.isStored || !kept.containsKey(slot.name))) {
-          int before = addresses;
-          field(object, layout, slot, home, kept);
-          if (addresses != before && slot.holdsAddresses) {
-            withAddresses.add(slot);
-          }
-        }
+        field(object, layout, slot, home, kept);
       } catch (UnfitField unfit) {
-        // With shared layouts, the state of another instance may have addresses there.
-        boolean mayGiveUp = slot.holdsAddresses && !slot.hasStoredAddresses && unfit.subject() == null
-            && !layouts.isShared;
-        throw (mayGiveUp ? giveUp(slot, unfit) : unfit).in(slot.name);
+        throw unfit.in(slot.name);
       }
     }
+    holder = outerHolder;
     if (layout.base != null) {
       base(object, layout, maker);
     }
@@ -537,25 +532,22 @@ final class FieldWriter {
     hashing = outer;
   }
 
-  /** Released programs may keep such a field beside their sockets, so it fails no call until it has stored some. */
-  private static UnfitField giveUp(Slot slot, UnfitField unfit) {
-    slot.isGivenUp = true;
-    return UnfitField.doubt(slot, "has addresses that are not stored, because " + unfit.getMessage());
-  }
-
   private void field(Object owner, ObjectLayout layout, Slot slot, Home home, Map<String, Value> kept)
       throws IOException {
     Object value = slot.get(owner);
     boolean isScalar = value == null || slot.type.isPrimitive() || value instanceof String;
     boolean hasProxies = !isScalar && StoredProxies.areIn(slot, value, made);
-    if (!hasProxies && (home != null ? comesFromFactory(value, isScalar, home, slot)
+    boolean isKept = kept != null && !slot.isStored && kept.containsKey(slot.name); // an earlier class has stored it
+    if (isKept || !hasProxies && (home != null ? comesFromFactory(value, isScalar, home, slot)
         : (!slot.isStored || !isScalar && !isStoredAddress(value))
             && ofConstructors.supplies(owner, layout, slot, value))) {
-      UnfitField doubt = value == null || slot.holdsAddresses ? null
-          : home != null ? unstored.doubtOfFactory(slot, value, home.starts.get(slot.name))
-          : unstored.doubtOfConstructor(layout, slot, value);
+      if (home != null) {
+        unstored.checkOfFactory(slot, value, home);
+        return;
+      }
+      String doubt = unstored.doubtOfConstructor(layout, slot, value);
       if (doubt != null) {
-        ofConstructors.throwUnlessInState(value, doubt);
+        ofConstructors.doubtUnlessInState(value, slot, doubt);
       }
       return;
     }

@@ -43,8 +43,8 @@ record ItemsToFill(Object container, ObjectLayout subclass, List<Object> items, 
       throw new UnfitField("cannot take all stored items: " + problem + "; give the collection its earlier class, "
           + "order and size");
     }
-    return problem == null ? null : "has keys that are equal or have no order now, so lookups may miss them; do not "
-        + "change an object while it is a key, and compare keys only by stored fields";
+    return problem == null ? null : "has keys that are equal or have no order now, so lookups may miss them; compare "
+        + "keys only by fields that are stored, or that the hook rebuilds";
   }
 
   @Override

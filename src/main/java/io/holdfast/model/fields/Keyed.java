@@ -1,6 +1,7 @@
 package io.holdfast.model.fields;
 
 import io.holdfast.model.fields.FieldLayout.Items;
+import io.holdfast.model.fields.ObjectLayout.Slot;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ sealed interface Keyed permits ItemsToFill, Keyed.Frozen, Keyed.Table {
   /**
    * Puts the items into their places. It may be called again.
    *
-   * @return a warning about its field; null for none
+   * @return why its field is in doubt; null if it is not
    * @throws UnfitField if it cannot have all items
    */
   String finish();
@@ -18,8 +19,16 @@ sealed interface Keyed permits ItemsToFill, Keyed.Frozen, Keyed.Table {
   /** Whether it has all its items, and finds them. */
   boolean isComplete();
 
-  /** @param path where it is in the state */
-  record Unfinished(Keyed collection, List<String> path) {
+  /**
+   * @param path where it is in the state
+   * @param holder the nearest field of the user's classes; null for none
+   */
+  record Unfinished(Keyed collection, List<String> path, Slot holder) {
+    void doubt(String why, FieldLayouts layouts) {
+      if (why != null && !layouts.isState(holder)) {
+        layouts.doubts.add(holder, why + ". To restore it as it is, declare storing(NAME)");
+      }
+    }
   }
 
   /**

@@ -47,6 +47,7 @@ final class NestedConstructors {
   private final Map<Class<?>, Optional<Object>> samples = new HashMap<>();
   private final Set<Object> standIns = Collections.newSetFromMap(new IdentityHashMap<>(2));
   private final Map<ObjectLayout, Boolean> mayConfuse = new HashMap<>();
+  private final Map<ObjectLayout, Boolean> repeating = new HashMap<>();
   private final Map<ObjectLayout, List<Class<?>>> madeUp = new HashMap<>();
 
   NestedConstructors(FieldLayouts layouts) {
@@ -109,6 +110,19 @@ final class NestedConstructors {
   boolean lacksArguments(ObjectLayout layout) {
     return madeUp(layout).stream().anyMatch(type -> !Dependencies.include(type))
         || mayConfuse.computeIfAbsent(layout, NestedConstructors::hasNamelessTwins);
+  }
+
+  /** Whether it has only one constructor, and a restore gives that the arguments which it had. Runs none. */
+  boolean repeats(ObjectLayout layout) {
+    return repeating.computeIfAbsent(layout, first -> constructorsOf(layout).size() == 1 && !lacksArguments(layout)
+        && Stream.of(constructorsOf(layout).get(0).getParameters()).allMatch(parameter -> !parameter.isNamePresent()
+            || Dependencies.include(parameter.getType())
+            || layout.slots.stream().anyMatch(slot -> slot.isStored && slot.name.equals(parameter.getName()))));
+  }
+
+  /** Whether a constructor may compute a field from data that a restore does not give it. */
+  boolean mayDeriveFields(ObjectLayout layout) {
+    return lacksArguments(layout) || constructorsOf(layout).size() > 1;
   }
 
   /** A class that was compiled without {@code -parameters} gets its fields of one type in the order of declaration. */

@@ -2,18 +2,14 @@ package io.holdfast.model.fields;
 
 import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.value.Value;
-import java.util.Collection;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Makes the objects that calls have created, for one reader, and warns where a constructor may get a field wrong.
- *
- * @param path where the reader is
- */
-record NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Collection<String> path) {
+/** Makes the objects that calls have created, for one reader, and doubts a field that a constructor may get wrong. */
+record NestedObjects(FieldLayouts layouts, NestedConstructors constructors) {
   private static final String ADD_CONSTRUCTOR = "add a constructor without parameters, which may be private";
 
   /**
@@ -27,27 +23,29 @@ record NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Coll
       return NestedConstructors.bare(layout.type);
     }
     Object object = constructors.construct(layout, values);
-    if (object == null && (layout.base != null || needed.stream().anyMatch(stored::contains)
-        || !needed.isEmpty() && !layouts.choice.isRebuilt())) {
-      UnfitField unfit = new UnfitField("needs its value from a constructor of " + layout.name() + ", and each one "
-          + "throws; " + ADD_CONSTRUCTOR);
+    if (object == null && (layout.base != null || needed.stream().anyMatch(stored::contains))) {
+      UnfitField unfit = new UnfitField(needsConstructor(layout));
       throw needed.isEmpty() ? unfit : unfit.in(needed.get(0).name);
     }
     for (Slot slot : layout.slots) {
-      if (stored.contains(slot) || slot.isNamed || !layouts.warnings.lacks(slot)
-          || layouts.choice.isRebuilt() && !slot.isDependency || slot.isTransient && slot.isOfLibrary) {
+      if (stored.contains(slot) || !UnstoredFields.isWatched(slot) || slot.isTransient && slot.isOfLibrary) {
         continue;
-      } else if (object == null) {
-        warn(slot, "is not stored, and may be null or zero after this restore, because each constructor of "
-            + layout.name() + " throws; " + ADD_CONSTRUCTOR);
-      } else if (constructors.lacksArguments(layout) && !slot.isDependency && !slot.holdsAddresses
+      } else if (object == null && (slot.isStored || Modifier.isFinal(slot.field.getModifiers()))) {
+        layouts.doubts.add(slot, needsConstructor(layout) + ", or " + UnstoredFields.REBUILD);
+      } else if (UnstoredFields.isLostData(slot)) {
+        layouts.doubts.add(slot, UnstoredFields.OF_CONSTRUCTOR);
+      } else if (slot.isStored && !slot.isState && constructors.mayDeriveFields(layout)
           && !isDependency(slot.get(object))) {
-        warn(slot, (slot.isStored ? "is new" : "is not stored") + ", so it has only what a constructor of "
-            + layout.name() + " gives it" + UnstoredFields.MADE_UP + UnstoredFields.REBUILD
-            + (slot.isStored ? ", or " + ADD_CONSTRUCTOR : UnstoredFields.orName(slot)));
+        layouts.doubts.add(slot, "is new, so a constructor has to supply it from guessed arguments, such as an empty "
+            + "collection or null; " + UnstoredFields.REBUILD + ", or declare storing(NAME) if it starts the same "
+            + "whatever the arguments");
       }
     }
     return object != null ? object : NestedConstructors.bare(layout.type);
+  }
+
+  private static String needsConstructor(ObjectLayout layout) {
+    return "needs its value from a constructor of " + layout.name() + ", and each one throws; " + ADD_CONSTRUCTOR;
   }
 
   private boolean isDependency(Object value) {
@@ -71,9 +69,9 @@ record NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Coll
       boolean isTaken = isLacking || its != components[i] && its != null && isImmutable(components[i])
           && SameData.in(its, components[i], layouts);
       slot.set(record, isTaken ? its : components[i]);
-      if (stored.get(i) == null && slot.isStored && defaults == null) {
-        warn(slot, "is new, and stays null or zero, because the constructor of " + layout.name() + " throws; let it "
-            + "accept the stored components");
+      if (stored.get(i) == null && slot.isStored && !slot.isState && defaults == null) {
+        layouts.doubts.add(slot, "is new, and the constructor of " + layout.name() + " throws; let it accept the "
+            + "stored components, or declare storing(NAME) if it may be null or zero");
       }
     }
   }
@@ -104,9 +102,5 @@ record NestedObjects(FieldLayouts layouts, NestedConstructors constructors, Coll
       }
     }
     return record;
-  }
-
-  private void warn(Slot slot, String why) {
-    layouts.warnings.add(UnfitField.doubt(slot, why).in(slot.name).at(List.copyOf(path)));
   }
 }

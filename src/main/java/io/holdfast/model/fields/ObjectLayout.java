@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.reference.RemoteTypes;
 import java.io.Externalizable;
+import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -18,9 +19,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -29,6 +30,8 @@ final class ObjectLayout implements FieldLayout {
   private static final Set<String> SERIAL_METHODS = Set.of("writeObject", "writeReplace", "readObject");
   /** Libraries extend these for the nodes of their tables. Their two fields are fixed by their serial form. */
   private static final Set<Class<?>> ENTRIES = Set.of(SimpleEntry.class, SimpleImmutableEntry.class);
+  /** Such a class of another vendor is a library's, even if it is the instance's own class. */
+  private static final List<Class<?>> CACHING = List.of(Serializable.class, Iterable.class, Map.class);
 
   final Class<?> type;
   /** Those of superclasses first. */
@@ -43,7 +46,11 @@ final class ObjectLayout implements FieldLayout {
   final Slot size;
   final boolean hashesByIdentity;
   final boolean isAnonymous;
+  /** Whether it was written, and {@link ClassDoubts} found nothing. */
   boolean wasWritten;
+  FieldDoubts doubts; // of the class; null until it is written
+  /** Whether it is a library's, and seems to hold a {@code nanoTime}. */
+  boolean keepsNanoTime;
   private final Class<?> firstOwn; // the class just below the JDK's
 
   /** One field. */
@@ -62,24 +69,29 @@ final class ObjectLayout implements FieldLayout {
     final boolean isTransient;
     /** Such a field is stored unless it is as the factory has made it. */
     final boolean holdsAddresses;
-    /** A guess, which only decides about warnings. */
+    /** Whether the deployment says that it is state, whatever Holdfast would doubt. */
+    final boolean isState;
+    /** Whether the deployment says that its hook computes it. */
+    final boolean isRebuilt;
+    /** A guess: the transient fields of a library are its caches. */
     boolean isOfLibrary;
-    /** Whether its addresses could not be stored, and are left out with a warning. */
-    boolean isGivenUp;
-    /** Whether a state has its addresses. It is then never given up, because those were acknowledged. */
-    boolean hasStoredAddresses;
+    /** Whether two instances of the factory were seen to differ in it, as in a random id. */
+    boolean variesByInstance;
     private final UnaryOperator<Object> closed; // null unless it is a field of the JDK
     private BiConsumer<Object, Object> setter; // null until reflection will not do
 
-    private Slot(Field field, String name, boolean isNamed, boolean isTransient) {
+    private Slot(Field field, String name, boolean isMarked, FieldChoice choice, Class<?> owner, Class<?> root) {
       this.field = field;
       closed = field.trySetAccessible() ? null : JdkAccess.getterOf(field);
       this.name = name;
       key = new SerializedString(name.startsWith("$") ? "$" + name : name);
       type = TypeFactory.defaultInstance().constructType(field.getGenericType());
       formerNames = StoredClasses.formerNames(field);
-      this.isNamed = isNamed;
-      this.isTransient = isTransient && !isNamed;
+      isNamed = choice.leavesOut(field, owner, root);
+      isState = choice.declares(FieldChoice.Declaration.STORING, field, root);
+      isRebuilt = choice.declares(FieldChoice.Declaration.REBUILDING, field, root);
+      isOfLibrary = choice.isForeign(owner) && CACHING.stream().anyMatch(kind -> kind.isAssignableFrom(owner));
+      isTransient = isMarked && !isNamed && !isState;
       holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
       isDependency = !isNamed && !isTransient && !holdsAddresses && Dependencies.include(type);
       isStored = !isNamed && !isTransient && !isDependency;
@@ -108,7 +120,7 @@ final class ObjectLayout implements FieldLayout {
     }
   }
 
-  private ObjectLayout(Class<?> type, Deque<Class<?>> lineage, Items base, Predicate<Field> isNamed) {
+  private ObjectLayout(Class<?> type, Deque<Class<?>> lineage, Items base, FieldChoice choice, Class<?> root) {
     this.type = type;
     this.base = base;
     itemTypes = base == null ? null : TypeFactory.defaultInstance().constructType(type);
@@ -120,7 +132,7 @@ final class ObjectLayout implements FieldLayout {
     Set<String> names = new HashSet<>();
     fieldsOf(lineage).forEach(field -> slots.add(new Slot(field, names.add(field.getName()) ? field.getName()
         : field.getDeclaringClass().getSimpleName() + "." + field.getName(),
-        isNamed.test(field), Modifier.isTransient(field.getModifiers()) && !writesItself)));
+        Modifier.isTransient(field.getModifiers()) && !writesItself, choice, type, root)));
     tableKind = base != null || type.isRecord() ? LibraryTables.Kind.NONE : LibraryTables.kindOf(type, slots);
     size = slots.stream().filter(slot -> slot.field.getType() == int.class && slot.name.matches("size|totalSize"))
         .findFirst().orElse(null);
@@ -131,7 +143,7 @@ final class ObjectLayout implements FieldLayout {
   }
 
   /** Returns the layout of a class that is not the JDK's, or why it has none. */
-  static FieldLayout of(Class<?> type, Predicate<Field> isNamed) {
+  static FieldLayout of(Class<?> type, FieldChoice choice, Class<?> root) {
     Deque<Class<?>> lineage = new ArrayDeque<>();
     Class<?> ofJdk = type;
     for (; !RemoteTypes.isOfJdk(ofJdk); ofJdk = ofJdk.getSuperclass()) {
@@ -144,7 +156,7 @@ final class ObjectLayout implements FieldLayout {
     } else if (base == null && !hasNoData(ofJdk)) {
       return new Refused(type.getName(), "which extends " + ofJdk.getName() + ", whose fields are closed");
     }
-    return isOpen ? new ObjectLayout(type, lineage, base, isNamed)
+    return isOpen ? new ObjectLayout(type, lineage, base, choice, root)
         : new Refused(type.getName(), "whose module does not open its package");
   }
 

@@ -6,16 +6,16 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The layouts for many instances with the same {@link FieldChoice}. One thread at a time uses all their
- * {@link DurableFields}. They also share their warnings and their list of classes.
+ * {@link DurableFields}.
  */
 @ApiStatus.Internal
 public final class SharedLayouts {
   private final Map<Class<?>, FieldLayouts> byRoot = new IdentityHashMap<>(2);
 
-  FieldLayouts of(Class<?> root, FieldChoice choice) {
+  FieldLayouts of(Class<?> root, FieldChoice choice, InstanceFactory factory) {
     FieldLayouts known = byRoot.get(root);
     if (known == null) {
-      known = new FieldLayouts(root, choice, true);
+      known = new FieldLayouts(root, choice, factory, true);
       byRoot.put(root, known);
     }
     return known;

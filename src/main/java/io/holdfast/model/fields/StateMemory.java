@@ -3,7 +3,6 @@ package io.holdfast.model.fields;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -13,8 +12,6 @@ import java.util.Set;
 
 /** What an instance's state has that its fields do not. The reader begins it, and each write carries it on. */
 final class StateMemory {
-  /** What fields that are not stored hold, and the last pass has not met. The next one names the field. */
-  final Set<Object> outside = Collections.newSetFromMap(new IdentityHashMap<>(2));
   /** The numbers of the objects that are reachable twice. */
   Map<Object, Long> ids = new IdentityHashMap<>(2);
   /** By their owners: stored fields that this version of the class does not have. They are written back. */

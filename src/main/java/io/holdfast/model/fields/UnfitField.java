@@ -13,8 +13,7 @@ public final class UnfitField extends RuntimeException {
 
   private final Deque<String> steps = new ArrayDeque<>();
   private final boolean isTooLarge;
-  /** What a mere warning is about; null for a refusal. */
-  private transient Object subject;
+  private boolean isSentence;
 
   UnfitField(String why) {
     this(why, false);
@@ -25,16 +24,11 @@ public final class UnfitField extends RuntimeException {
     this.isTooLarge = isTooLarge;
   }
 
-  /** A warning. A writer throws it to learn the path of the field, and then begins again. */
-  static UnfitField doubt(Object subject, String why) {
-    UnfitField doubt = new UnfitField(why);
-    doubt.subject = subject;
-    return doubt;
-  }
-
-  /** Returns null unless it is a {@link #doubt}. */
-  Object subject() {
-    return subject;
+  /** For a text that names its fields itself. */
+  static UnfitField saying(String sentence) {
+    UnfitField unfit = new UnfitField(sentence);
+    unfit.isSentence = true;
+    return unfit;
   }
 
   UnfitField at(List<String> path) {
@@ -71,6 +65,6 @@ public final class UnfitField extends RuntimeException {
 
   @Override
   public String getMessage() {
-    return (steps.isEmpty() || isTooLarge ? "it " : "its field " + path() + " ") + super.getMessage();
+    return (isSentence ? "" : steps.isEmpty() || isTooLarge ? "it " : "its field " + path() + " ") + super.getMessage();
   }
 }

@@ -1,33 +1,41 @@
 package io.holdfast.model.fields;
 
-import io.holdfast.model.fields.FieldLayout.Given;
-import io.holdfast.model.fields.FieldLayout.Holding;
-import io.holdfast.model.fields.FieldLayout.Items;
-import io.holdfast.model.fields.FieldLayout.Scalar;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.fields.FactoryObjects.Home;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
+import java.text.Collator;
+import java.text.Format;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Notices that a field which is not stored holds data, and would be different after a restore. */
-record UnstoredFields(FieldLayouts layouts, NestedConstructors constructors) {
-  static final String MADE_UP = " from guessed arguments, such as an empty collection or null";
-  static final String REBUILD = "; rebuild it in the hook afterRestore()";
+record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstructors constructors) {
+  static final String REBUILD = "compute it in afterRestore() and declare rebuilding(NAME)";
+  private static final String SETTLE = "; " + REBUILD + ", or declare without(NAME) if it may start afresh";
+  static final String OF_FACTORY = "is not stored, so after a restore it has only what the factory gives it" + SETTLE;
+  static final String OF_CONSTRUCTOR = "is not stored, so after a restore it has only what a constructor gives it"
+      + SETTLE;
+  /** Each call compares what such a field holds. */
+  private static final int MOST_WATCHED = 2_000;
+  private static final int PRIMITIVES_PER_PART = 32;
 
   /**
    * What the factory has put into a field.
    *
-   * @param summary its size or number, which is cheap to compare after each call; null if it has none
+   * @param contents the items of a collection of addresses or beans; otherwise null
    */
-  record Start(Object value, Object summary) {
-  }
-
-  static Start startOf(Slot slot, Object value, FieldLayouts layouts) {
-    return slot.holdsAddresses ? withContents(value) : new Start(value, summaryOf(value, layouts));
+  record Start(Object value, List<?> contents) {
   }
 
   static Start withContents(Object value) {
@@ -36,12 +44,12 @@ record UnstoredFields(FieldLayouts layouts, NestedConstructors constructors) {
 
   /** Whether a field of addresses is still as the factory has made it. */
   static boolean hasSameAddresses(Start start, Object value) {
-    return start != null && start.value == value && Objects.equals(start.summary, contentsOf(value));
+    return start != null && start.value == value && Objects.equals(start.contents, contentsOf(value));
   }
 
-  private static List<?> contentsOf(Object value) {
+  static List<?> contentsOf(Object value) {
     return value instanceof Map<?, ?> map ? map.entrySet().stream()
-        .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toList() : itemsOf(value).stream().toList();
+        .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toList() : new ArrayList<>(itemsOf(value));
   }
 
   static Collection<?> itemsOf(Object value) {
@@ -49,64 +57,129 @@ record UnstoredFields(FieldLayouts layouts, NestedConstructors constructors) {
         : value instanceof Object[] array ? Arrays.asList(array) : List.of();
   }
 
-  /** Runs no code of the user or of a library. */
-  private static Object summaryOf(Object value, FieldLayouts layouts) {
-    FieldLayout layout = value == null ? null : layouts.of(value.getClass());
-    return layout instanceof Scalar ? value : layout instanceof Items ? (Object) itemsOf(value).size()
-        : layout instanceof Holding && value instanceof Number number ? (Object) number.doubleValue()
-        : layout instanceof Holding && value instanceof CharSequence text ? (Object) text.length()
-        : layout instanceof ObjectLayout own && own.size != null ? own.size.get(value) : null;
+  /** Whether it is transient and undeclared, and its type is that of data that can change. */
+  static boolean isLostData(Slot slot) {
+    if (!slot.isTransient || slot.isRebuilt || slot.isOfLibrary || Dependencies.include(slot.type)) {
+      return false;
+    }
+    Class<?> type = slot.type.getRawClass();
+    return type.isPrimitive() || JdkScalars.of(type) != null ? !Modifier.isFinal(slot.field.getModifiers())
+        : slot.type.isContainerType() || JdkHolders.of(type) != null;
   }
 
-  /** For a field of an object that the factory has made. Returns a warning, or null. */
-  UnfitField doubtOfFactory(Slot slot, Object value, Start start) {
-    if (start == null || start.summary == null && value == start.value || !matters(slot)) {
-      return null;
-    }
+  /** Naming a field settles it. A library fills its caches again when they are null. */
+  static boolean isWatched(Slot slot) {
+    return !slot.isNamed && !slot.isRebuilt && !slot.holdsAddresses
+        && !(slot.isTransient && slot.isOfLibrary && !Modifier.isFinal(slot.field.getModifiers()));
+  }
+
+  /** The data that an object holds outside the state. Returns null if that is too much, or is being changed. */
+  static List<Object> dataOf(Object value, FieldLayouts layouts, FactoryObjects made) {
+    List<Object> data = new ArrayList<>(2);
+    int[] primitives = {0};
     try {
-      Object summary = summaryOf(value, layouts);
-      return summary != null && summary.equals(start.summary) ? null : doubt(slot, value, null);
-    } catch (LinkageError namesAbsentLibrary) {
-      return null; // such a class is a client, and no data
-    }
-  }
-
-  /** For a field of an object that a call has made. A constructor repeats what it does with real arguments. */
-  UnfitField doubtOfConstructor(ObjectLayout owner, Slot slot, Object value) {
-    if (!matters(slot)) {
+      boolean isWhole = layouts.parts.walk(Collections.singleton(value), MOST_WATCHED, part -> {
+        if (ObjectParts.isValue(part)) {
+          data.add(part);
+        } else if (part instanceof Format || part instanceof Collator) {
+          data.add(part instanceof Format format ? format.clone() : ((Collator) part).clone());
+        } else if (made.isInState(part) || made.isDependency(part)) {
+          return false;
+        } else if (part.getClass().isArray() && !(part instanceof Object[])) {
+          primitives[0] += Array.getLength(part);
+          data.add(Arrays.deepHashCode(new Object[] {part}));
+        } else {
+          data.add(sizeOfLibrarys(part, layouts));
+        }
+        return true;
+      });
+      return isWhole && primitives[0] <= MOST_WATCHED * PRIMITIVES_PER_PART ? data : null;
+    } catch (ConcurrentModificationException byAnotherThread) {
       return null;
     }
-    Object summary = summaryOf(value, layouts);
-    boolean isEmpty = summary instanceof Number number && number.doubleValue() == 0 || Boolean.FALSE.equals(summary)
-        || value.getClass() == Object.class;
-    boolean mayChange = !Modifier.isFinal(slot.field.getModifiers()) || summary != null && summary != value;
-    return !isEmpty && (mayChange || constructors.lacksArguments(owner)) ? doubt(slot, value, owner) : null;
   }
 
-  /** Naming a field declares that it may start afresh. A library fills its caches again when they are null. */
-  private boolean matters(Slot slot) {
-    return !slot.isNamed && layouts.warnings.lacks(slot) && !(slot.isTransient && (layouts.choice.isRebuilt()
-        || slot.isOfLibrary && !Modifier.isFinal(slot.field.getModifiers())));
-  }
-
-  /** @param constructed null if the factory makes the field's object */
-  private UnfitField doubt(Slot slot, Object value, ObjectLayout constructed) {
-    boolean isMany = layouts.of(value.getClass()) instanceof Items || value instanceof Object[];
-    Object sample = !isMany ? value : itemsOf(value).stream().filter(Objects::nonNull).findFirst().orElse(null);
-    boolean isDependency = sample != null && layouts.of(sample.getClass()) instanceof Given;
-    boolean isMadeUp = constructed != null && constructors.lacksArguments(constructed);
-    if (slot.isTransient && !isDependency || isMadeUp && isMany) {
-      return UnfitField.doubt(slot, "is not stored, so after a restore it has only what " + (constructed == null
-          ? "the factory gives it" : "a constructor of " + constructed.name() + " gives it" + (isMadeUp ? MADE_UP : ""))
-          + REBUILD + orName(slot));
+  /** The size of a library's collection, whose fields are not read. For any other object, its class. */
+  private static Object sizeOfLibrarys(Object part, FieldLayouts layouts) {
+    try {
+      return layouts.classNames.isOfLibrary(part.getClass()) && layouts.of(part.getClass()) instanceof ObjectLayout own
+          && own.size != null ? own.size.get(part) : part.getClass();
+    } catch (LinkageError namesAbsentLibrary) {
+      return part.getClass(); // such a class is a client, and no data
     }
-    return slot.isTransient || !isDependency || !Dependencies.mayHoldData(sample.getClass(), layouts.classNames) ? null
-        : UnfitField.doubt(slot, "is not stored, because a " + sample.getClass().getName() + " counts as a "
-            + "dependency, but it may hold data; keep that in a class that is nothing else" + orName(slot));
   }
 
-  static String orName(Slot slot) {
-    return ", or name it in without(\"" + slot.field.getDeclaringClass().getSimpleName() + "." + slot.field.getName()
-        + "\") if it may start afresh";
+  /** For a field of an object that the factory has made. */
+  void checkOfFactory(Slot slot, Object value, Home home) {
+    if (!isWatched(slot) || checkThreads(slot, value) || !home.data.containsKey(slot.name) && slot.isStored
+        && home.given.get(slot.name) == value) {
+      return;
+    }
+    List<Object> before = home.data.get(slot.name);
+    boolean isSameObject = home.given.get(slot.name) == value;
+    if (before == null && home.data.containsKey(slot.name)) {
+      layouts.doubts.add(slot, "is not stored, and holds too much to check after each call; declare without(NAME) if "
+          + "it never changes or may start afresh, or " + REBUILD);
+      return;
+    }
+    Object sample = sampleOf(value);
+    if (sample != null && ObjectParts.isDependency(sample)) {
+      if (Dependencies.mayHoldData(sample.getClass(), layouts.classNames) && !made.isDependency(value)
+          && !(isSameObject && areSame(before, dataOf(value, layouts, made)))) {
+        layouts.doubts.add(slot, holdsSetting(sample));
+      }
+    } else if (slot.isTransient && !Dependencies.include(slot.type) && !(isSameObject && made.isDependency(value))
+        && !(areSame(before, dataOf(value, layouts, made)) && (isSameObject || !made.isInState(value)))) {
+      layouts.doubts.add(slot, OF_FACTORY);
+    }
+  }
+
+  private static boolean areSame(List<Object> before, List<Object> now) {
+    return before != null && now != null && before.size() == now.size()
+        && IntStream.range(0, now.size()).allMatch(i -> ObjectParts.areSameValue(before.get(i), now.get(i)));
+  }
+
+  /** For a field of an object that a call has made. Returns why it is in doubt, or null. */
+  String doubtOfConstructor(ObjectLayout owner, Slot slot, Object value) {
+    if (!isWatched(slot) || checkThreads(slot, value)) {
+      return null;
+    }
+    // A constructor repeats what it has done with the same arguments.
+    boolean isRepeated = Modifier.isFinal(slot.field.getModifiers()) && constructors.repeats(owner);
+    Object sample = sampleOf(value);
+    if (sample != null && ObjectParts.isDependency(sample)) {
+      return Dependencies.mayHoldData(sample.getClass(), layouts.classNames) && (!isRepeated || sample != value)
+          ? holdsSetting(sample) : null;
+    } else if (isLostData(slot)) {
+      return OF_CONSTRUCTOR;
+    } else if (!slot.isTransient || value == null || value.getClass() == Object.class
+        || Dependencies.include(slot.type) || ObjectParts.isFunction(value) && Modifier.isFinal(slot.field.getModifiers())) {
+      return null;
+    }
+    return !isRepeated || layouts.parts.canChange(value) ? OF_CONSTRUCTOR : null;
+  }
+
+  private static Object sampleOf(Object value) {
+    return value instanceof Object[] || value != null && JdkContainers.of(value.getClass()) != null
+        ? itemsOf(value).stream().filter(Objects::nonNull).findFirst().orElse(null) : value;
+  }
+
+  private static String holdsSetting(Object sample) {
+    return "is not stored, because a " + sample.getClass().getName() + " counts as a dependency, but a call has made "
+        + "or changed it; store its data in other fields, then " + REBUILD + ". Or declare without(NAME) if it may "
+        + "start afresh";
+  }
+
+  /** A state could be read while such a thread is in the middle of a change. Returns whether it holds one. */
+  private boolean checkThreads(Slot slot, Object value) {
+    if (!(value instanceof Executor || value instanceof Thread || value instanceof java.util.Timer)) {
+      return false;
+    } else if (!OperationModel.isOfHoldfast(value.getClass()) && !(slot.isTransient && made.isDependency(value))
+        && !made.isBean(value)) {
+      layouts.doubts.add(slot, "holds a " + value.getClass().getName() + ", whose threads could change the state "
+          + "while it is being stored; use ObjectExecutor.current() instead, or declare without(NAME) if its tasks "
+          + "never change a field");
+    }
+    return true;
   }
 }

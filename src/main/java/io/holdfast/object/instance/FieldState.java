@@ -6,10 +6,10 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.fields.DurableFields;
 import io.holdfast.model.fields.FieldChoice;
+import io.holdfast.model.fields.InstanceFactory;
 import io.holdfast.model.fields.SharedLayouts;
 import io.holdfast.model.fields.UnfitField;
 import io.holdfast.value.DictValue;
-import java.util.List;
 import java.util.Set;
 
 /** The state of an instance is its fields. */
@@ -19,20 +19,13 @@ final class FieldState extends InstanceState {
   private Set<String> unknown = Set.of();
 
   /** @throws HoldfastException if no state of the instance could be stored */
-  FieldState(Object instance, FieldChoice choice, SharedLayouts shared) {
+  FieldState(Object instance, FieldChoice choice, InstanceFactory factory, SharedLayouts shared) {
     super(instance);
     type = instance.getClass().getName();
     try {
-      fields = new DurableFields(instance, choice, shared);
-    } catch (RuntimeException | LinkageError e) {
-      throw cannotBeStored(e);
-    }
-  }
-
-  /** As {@link DurableFields#compareWith}. */
-  void compareWith(Object twin) {
-    try {
-      fields.compareWith(twin);
+      fields = new DurableFields(instance, choice, factory, shared);
+    } catch (HoldfastException ofFactory) {
+      throw ofFactory;
     } catch (RuntimeException | LinkageError e) {
       throw cannotBeStored(e);
     }
@@ -66,7 +59,11 @@ final class FieldState extends InstanceState {
 
   @Override
   void hooksHaveRun() {
-    fields.hookHasRun();
+    try {
+      fields.hookHasRun();
+    } catch (UnfitField e) {
+      throw cannotBeStored(e);
+    }
   }
 
   @Override
@@ -93,16 +90,6 @@ final class FieldState extends InstanceState {
   @Override
   Set<String> unknown() {
     return unknown;
-  }
-
-  @Override
-  Set<String> doubts() {
-    return fields.warnings();
-  }
-
-  @Override
-  List<Class<?>> classes() {
-    return fields.classes();
   }
 
   private HoldfastException cannotBeStored(Throwable why) {

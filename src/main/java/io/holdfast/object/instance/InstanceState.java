@@ -8,7 +8,6 @@ import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 
 /** How the state of one instance is read and given back. Only the thread that runs the instance uses it. */
 abstract sealed class InstanceState permits FormState, FieldState {
@@ -32,9 +31,6 @@ abstract sealed class InstanceState permits FormState, FieldState {
   /** Runs when the state was read and can be stored, before any other code of the instance. */
   Runnable afterRead = () -> { };
   private final Class<?> type;
-  private volatile List<String> warnings = List.of();
-  private int classesSeen = -1;
-  private int warningsSeen;
   private boolean wasRaced;
   /** Gives the instance its proxies and listeners back. */
   ReferenceScope scope = ReferenceScope.NONE;
@@ -102,33 +98,11 @@ abstract sealed class InstanceState permits FormState, FieldState {
     return Set.of();
   }
 
-  /** Where a copy may differ. The set only grows. */
-  Set<String> doubts() {
-    return Set.of();
-  }
-
-  /** The classes that the states have held so far. The list only grows. */
-  List<Class<?>> classes() {
+  final List<String> warnings() {
     return List.of();
   }
 
-  /** Sentences for the author of the class, as of the latest {@link #review}. Callable from any thread. */
-  final List<String> warnings() {
-    return warnings;
-  }
-
-  /** Brings the warnings up to date. Cheap unless the state has shown something new. */
   final void review() {
-    List<Class<?>> classes = classes();
-    if (classes.size() != classesSeen || doubts().size() != warningsSeen) {
-      StaticFields statics = new StaticFields(type, classes);
-      Stream<Class<?>> added = classesSeen < 0 ? Stream.concat(Stream.of(type), classes.stream())
-          : classes.stream().skip(classesSeen);
-      warnings = Stream.of(warnings.stream(), doubts().stream(), added.map(statics::warningsOf).flatMap(List::stream))
-          .flatMap(each -> each).distinct().toList();
-      classesSeen = classes.size();
-      warningsSeen = doubts().size();
-    }
   }
 
   /** Reading the state has failed with this. */
@@ -153,7 +127,6 @@ abstract sealed class InstanceState permits FormState, FieldState {
     }
     bytesWithoutCall = changed == null ? bytesWithoutCall : StateSize.of(changed);
     afterRead.run();
-    review();
     return changed;
   }
 
@@ -185,9 +158,6 @@ abstract sealed class InstanceState permits FormState, FieldState {
       Look found = new Look(changed(), null, null);
       bytesWithoutCall = found.changed == null ? bytesWithoutCall : 0;
       afterRead.run();
-      if (beforeLook != null) {
-        review();
-      }
       return found;
     } catch (HoldfastException unkept) {
       if (mayRepeat && wasRaced) {

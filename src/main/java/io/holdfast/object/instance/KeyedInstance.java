@@ -93,12 +93,7 @@ public final class KeyedInstance {
 
   private DictValue locked(Supplier<DictValue> step) {
     synchronized (layouts) {
-      DictValue result = scope.apply(step);
-      if (layouts.hasNews(instance.getClass(), state)) {
-        state.review();
-        state.warnings().forEach(warnings);
-      }
-      return result;
+      return scope.apply(step);
     }
   }
 }

@@ -5,8 +5,13 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.fields.ClassDoubts;
 import io.holdfast.model.fields.FieldChoice;
+import io.holdfast.model.fields.InstanceFactory;
+import io.holdfast.model.fields.UnfitField;
 import io.holdfast.value.DictValue;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +40,7 @@ public final class Recipe implements Cloneable {
   private Function<String, ?> ofKey; // null unless it has an object for each key
   private Set<String> exposed = Set.of();
   private Set<String> reading = Set.of();
-  private FieldChoice fields = FieldChoice.NONE;
+  private FieldChoice fields;
   private Set<Class<?>> remote = Set.of();
   private JavaType typed;
   private List<Hook<?>> hooks = List.of();
@@ -63,11 +68,15 @@ public final class Recipe implements Cloneable {
     this.type = Objects.requireNonNull(type, "type");
     this.factory = Objects.requireNonNull(factory, "factory");
     this.storesFields = storesFields;
+    fields = FieldChoice.NONE.madeBy(factory);
   }
 
   public static Recipe perKey(String name, Class<?> type, Function<String, ?> factory) {
     Objects.requireNonNull(factory, "factory");
-    return new Recipe(name, type, () -> factory.apply(TRIAL_KEY), true).with(copy -> copy.ofKey = factory);
+    return new Recipe(name, type, () -> factory.apply(TRIAL_KEY), true).with(copy -> {
+      copy.ofKey = factory;
+      copy.fields = FieldChoice.NONE.madeBy(factory);
+    });
   }
 
   public boolean isPerKey() {
@@ -219,11 +228,11 @@ public final class Recipe implements Cloneable {
   void runHooks(Object instance, InstanceState state) {
     try {
       hooks.forEach(hook -> hook.runOn(instance));
-      if (state != null) {
-        state.hooksHaveRun();
-      }
     } catch (Exception | Error e) {
       throw thrownBy("afterRestore hook", e);
+    }
+    if (state != null) {
+      state.hooksHaveRun();
     }
   }
 
@@ -245,8 +254,14 @@ public final class Recipe implements Cloneable {
 
   /** @param shared null if the instance has layouts of its own */
   InstanceState stateOf(Object instance, StateLayouts shared) {
-    if (!(instance instanceof StateForm)) {
-      return storesFields ? fieldsOf(instance, shared) : null;
+    if (fields.hasRebuilt() && hooks.isEmpty()) {
+      throw new Failed("TypeError", "its deployment names fields in rebuilding(), but has no hook that could compute "
+          + "them; add afterRestore()");
+    } else if (!(instance instanceof StateForm)) {
+      return !storesFields ? null : new FieldState(instance, fields.withBeans(beans.get()), new Factory(),
+          shared == null ? null : shared.fields);
+    } else if (shared == null || !shared.hasForms()) {
+      requireDeclarations();
     }
     try {
       return new FormState(instance,
@@ -256,23 +271,57 @@ public final class Recipe implements Cloneable {
     }
   }
 
-  /** Only a second instance shows what the factory gives to all keys, so the first of each class gets a twin. */
-  private FieldState fieldsOf(Object instance, StateLayouts shared) {
-    FieldState state = new FieldState(instance, fields.withBeans(beans.get()),
-        shared == null ? null : shared.fields);
-    if (shared != null && !shared.compared.contains(instance.getClass())) {
-      Object twin = newInstance();
-      if (twin == instance) {
-        throw new Failed("TypeError", "its factory has returned the same instance twice; let it make a new one");
-      }
-      try {
-        state.compareWith(twin);
-      } finally {
-        PlainObject.close(name, twin);
-      }
-      shared.compared.add(instance.getClass());
+  private final class Factory implements InstanceFactory {
+    @Override
+    public Object code() {
+      return isPerKey() ? ofKey : factory;
     }
-    return state;
+
+    @Override
+    public void lookAtTwin(Consumer<Object> look) {
+      withoutLastingTimers(() -> {
+        Object twin = newInstance();
+        try {
+          look.accept(twin);
+        } finally {
+          PlainObject.close(name, twin);
+        }
+      });
+    }
+  }
+
+  /** The timers, consumers and clients of an instance that is only looked at end with the look. */
+  private static void withoutLastingTimers(Runnable look) {
+    ContextInternal current = ContextInternal.current();
+    if (current == null) {
+      look.run();
+      return;
+    }
+    CloseFuture resources = new CloseFuture();
+    ContextInternal own = current.toBuilder().withThreadingModel(current.threadingModel())
+        .withEventLoop(current.nettyEventLoop()).withWorkerPool(current.workerPool()).withCloseFuture(resources).build();
+    ContextInternal before = own.beginDispatch();
+    try {
+      look.run();
+    } finally {
+      own.endDispatch(before);
+      resources.close();
+    }
+  }
+
+  /**
+   * Checks what the class and the declarations show without an instance. Blocks.
+   *
+   * @throws Failed with all fields that need a declaration
+   */
+  public void requireDeclarations() {
+    try {
+      if (storesFields) {
+        ClassDoubts.refuse(type, fields);
+      }
+    } catch (UnfitField unfit) {
+      throw new Failed("TypeError", "the state of " + type.getName() + " cannot be stored: " + unfit.getMessage());
+    }
   }
 
   /**
@@ -286,7 +335,7 @@ public final class Recipe implements Cloneable {
     return tryOut(version, stored, null);
   }
 
-  /** The same for one of many keys. It leaves out the warnings unless there may be a new one. */
+  /** The same for one of many keys. */
   public Trial tryOut(long version, DictValue stored, StateLayouts shared) {
     Object instance = newInstance();
     try {
@@ -295,9 +344,6 @@ public final class Recipe implements Cloneable {
         return new Trial(null, Set.of(), List.of());
       }
       DictValue toStore = stored == null ? state.first() : state.take(version, stored);
-      if (shared == null || shared.hasNews(instance.getClass(), state)) {
-        state.review();
-      }
       return new Trial(toStore, state.unknown(), state.warnings());
     } finally {
       PlainObject.close(name, instance);

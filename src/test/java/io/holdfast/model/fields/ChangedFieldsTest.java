@@ -75,7 +75,7 @@ class ChangedFieldsTest {
 
   private static <T> DictValue next(Supplier<T> factory, DictValue state, Consumer<T> calls) {
     T instance = factory.get();
-    DurableFields fields = new DurableFields(instance, Set.of());
+    DurableFields fields = new DurableFields(instance, DurableFieldsTest.DECLARED);
     fields.restore(state);
     calls.accept(instance);
     return fields.changed();
@@ -109,7 +109,7 @@ class ChangedFieldsTest {
       later.items.get(1).tags.add("blue");
       later.notes.set(0, new New.Note("hi", Optional.of("ann"), 5));
     });
-    assertThat(new DurableFields(new Old(), Set.of()).restore(ofNew))
+    assertThat(new DurableFields(new Old(), DurableFieldsTest.DECLARED).restore(ofNew))
         .containsExactly("Item.length", "Item.tags", "Note.author", "Note.stars", "Old.tagsByName", "Old.team");
     New again = restored(New::new, next(Old::new, ofNew, old -> {
       old.pay += 1;

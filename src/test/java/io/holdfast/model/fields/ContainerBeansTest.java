@@ -1,7 +1,9 @@
 package io.holdfast.model.fields;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +25,8 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /** Beans are dependencies, unless a state from before the container has their data. */
 class ContainerBeansTest {
+  private static final FieldChoice AS_STATE = FieldChoice.NONE.with(Declaration.STORING, "held");
+
   static final class Ledger {
     final List<String> lines = new ArrayList<>();
     final Clock clock = Clock.tickSeconds(ZoneOffset.UTC);
@@ -53,9 +56,13 @@ class ContainerBeansTest {
     final Bank bank = new Bank();
     final DurableFields fields;
 
-    Run(Function<Ledger, Object> place, boolean knowsBeans, DictValue state, String... without) {
+    Run(Function<Ledger, Object> place, boolean knowsBeans, DictValue state) {
+      this(place, knowsBeans, state, FieldChoice.NONE);
+    }
+
+    Run(Function<Ledger, Object> place, boolean knowsBeans, DictValue state, FieldChoice choice) {
       bank.held = place.apply(bean);
-      fields = new DurableFields(bank, FieldChoice.NONE.with(FieldChoice.Declaration.WITHOUT, without).withBeans(
+      fields = new DurableFields(bank, choice.withBeans(
           knowsBeans ? Map.of("ledger", bean, "bank", bank, "motto", "") : Map.of()));
       if (state != null) {
         fields.restore(state);
@@ -104,7 +111,6 @@ class ContainerBeansTest {
       Run next = new Run(place, true, state);
       assertThat(next.bank.calls).isEqualTo(restart);
       assertThat(next.ledger()).isSameAs(next.bean).isSameAs(ledgerIn(next.bank.other));
-      assertThat(next.fields.warnings()).isEmpty();
       state = next.after(run -> { });
     }
   }
@@ -117,23 +123,23 @@ class ContainerBeansTest {
       run.bank.other = new ArrayList<>(List.of(run.bean.clock));
     });
 
-    state = new Run(place, true, state).after(run -> run.ledger().lines.add("second"));
+    state = new Run(place, true, state, AS_STATE).after(run -> run.ledger().lines.add("second"));
 
-    assertThat(new Run(place, true, state).ledger().lines).containsExactly("first", "second");
+    assertThat(new Run(place, true, state, AS_STATE).ledger().lines).containsExactly("first", "second");
     assertThat(new Run(place, false, state).ledger().lines).containsExactly("first", "second");
   }
 
   @Test
-  void suchABeanIsRestoredInPlaceWithAWarningUntilItsFieldIsNamed() {
+  void suchABeanIsRefusedUntilItIsDeclaredAsStateOrAsADependency() {
     DictValue state = new Run(bean -> bean, false, null).after(run -> run.bean.lines.add("first"));
 
-    Run next = new Run(bean -> bean, true, state);
-    assertThat(next.bean.lines).containsExactly("first");
-    assertThat(next.fields.warnings()).singleElement().asString().contains("its field held holds a bean", "without()");
-
-    Run named = new Run(bean -> bean, true, state, "held");
-    assertThat(named.bean.lines).isEmpty();
-    assertThat(named.fields.warnings()).isEmpty();
+    List<Ledger> beans = new ArrayList<>();
+    assertThatThrownBy(() -> new Run(bean -> beans.add(bean) ? bean : null, true, state))
+        .hasMessageContainingAll("without(\"held\")", "storing(\"held\")");
+    assertThat(beans.get(0).lines).isEmpty();
+    assertThat(new Run(bean -> bean, true, state, AS_STATE).bean.lines).containsExactly("first");
+    assertThat(new Run(bean -> bean, true, state, FieldChoice.NONE.with(Declaration.WITHOUT, "held")).bean.lines)
+        .isEmpty();
   }
 
   @Test
@@ -142,7 +148,7 @@ class ContainerBeansTest {
     assertThat(fresh.after(run -> { }).get("held")).isNull();
 
     DictValue old = DictValue.of("held", DictValue.of("serializationId", "stored"));
-    Run next = new Run(bean -> new DefaultListableBeanFactory(), false, old);
+    Run next = new Run(bean -> new DefaultListableBeanFactory(), false, old, AS_STATE);
     assertThat(((DefaultListableBeanFactory) next.bank.held).getSerializationId()).isEqualTo("stored");
   }
 

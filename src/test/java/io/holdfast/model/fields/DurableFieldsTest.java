@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -74,25 +75,29 @@ import org.slf4j.LoggerFactory;
 
 /** A copy of an instance's fields is exact, or it is refused by the path of a field. */
 class DurableFieldsTest {
+  /** What the classes of this package's tests have to declare. */
+  static final FieldChoice DECLARED = FieldChoice.NONE.madeBy(new DurableFieldsTest())
+      .with(Declaration.WITHOUT, "Staff.reads", "Team.upper", "Unit.CANONICAL", "Settings.weak");
+
   private static final Comparator<String> BY_LENGTH = Comparator.comparing(String::length);
 
   static <T> DictValue stored(Supplier<T> factory, Consumer<T> calls) {
     T instance = factory.get();
-    DurableFields fields = new DurableFields(instance, Set.of());
+    DurableFields fields = new DurableFields(instance, DECLARED);
     calls.accept(instance);
     return fields.changed();
   }
 
   static <T> T restored(Supplier<T> factory, DictValue state) {
     T instance = factory.get();
-    new DurableFields(instance, Set.of()).restore(state);
+    new DurableFields(instance, DECLARED).restore(state);
     return instance;
   }
 
   /** Through two generations, because a restored instance must be storable again. */
   private static <T> T copy(Supplier<T> factory, Consumer<T> calls) {
     T second = factory.get();
-    DurableFields fields = new DurableFields(second, Set.of());
+    DurableFields fields = new DurableFields(second, DECLARED);
     DictValue first = stored(factory, calls);
     assertThat(fields.restore(first)).isEmpty();
     DictValue next = fields.changed();
@@ -148,7 +153,7 @@ class DurableFieldsTest {
   void aValueComesBackIfTheFactoryHasMadeIt(Object value) {
     Box box = new Box();
     box.any = value;
-    DictValue state = new DurableFields(box, Set.of()).changed();
+    DictValue state = new DurableFields(box, DECLARED).changed();
     Supplier<Box> factory = () -> copy(Box::new, each -> each.any = value);
     assertThat(restored(factory, state).any).isEqualTo(value).hasSameClassAs(value);
   }
@@ -176,7 +181,7 @@ class DurableFieldsTest {
   @Test
   void ordinaryFieldsAreStoredAsPlainJsonAndDependenciesAreNot() {
     Staff staff = new Staff();
-    DurableFields fields = new DurableFields(staff, Set.of("dice", "Staff.view", "state"));
+    DurableFields fields = new DurableFields(staff, DECLARED.with(Declaration.WITHOUT, "dice", "Staff.view", "state"));
     staff.byLength.put("ann", 1);
     assertThat(ValueJson.toText(fields.changed())).isEqualTo("{\"name\":\"bob\",\"salary\":1,\"Staff.salary\":2,"
         + "\"raises\":0,\"byLength\":{\"ann\":1},\"notes\":[]}");
@@ -240,7 +245,7 @@ class DurableFieldsTest {
         .containsExactly("z", "aa");
     assertThat(copy(AtomicLong::new, number -> number.set(4)).get()).isEqualTo(4);
     assertThat(copy(() -> new ArrayList<>(List.of(1, 2)), list -> list.remove(0))).containsExactly(2);
-    assertThatThrownBy(() -> new DurableFields(new SplittableRandom(1), Set.of()))
+    assertThatThrownBy(() -> new DurableFields(new SplittableRandom(1), DECLARED))
         .hasMessageContaining("SplittableRandom, whose fields are closed");
   }
 
@@ -359,7 +364,7 @@ class DurableFieldsTest {
     };
     assertThat(((Limits) copy(factory, box -> box.any = new Limits(3)).any).most).isEqualTo(3);
     replaced.any = new Limits(1);
-    assertThat(((Limits) restored(factory, new DurableFields(replaced, Set.of()).changed()).any).most).isEqualTo(1);
+    assertThat(((Limits) restored(factory, new DurableFields(replaced, DECLARED).changed()).any).most).isEqualTo(1);
     assertThat(shared.most).isEqualTo(2);
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.model.fields;
 import static io.holdfast.model.fields.DurableFieldsTest.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.fields.HardFields.Case;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
@@ -10,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was acknowledged comes back, whatever the classes in the state would say to it now. */
 class ExactCopiesTest {
-  private static final FieldChoice ALL = FieldChoice.NONE;
+  private static final FieldChoice ALL = DurableFieldsTest.DECLARED;
 
   @AfterEach
   void turnTheClockBack() {
@@ -43,8 +44,7 @@ class ExactCopiesTest {
   @MethodSource("cases")
   <T> void itComesBackWithTheLayoutsOfOtherKeys(Case<T> each) {
     SharedLayouts shared = new SharedLayouts();
-    DurableFields untouched = new DurableFields(each.factory().get(), ALL, shared);
-    untouched.compareWith(each.factory().get());
+    DurableFields untouched = new DurableFields(each.factory().get(), choiceOf(each), factoryOf(each), shared);
     assertThat(untouched.changed()).isNotNull();
 
     restoreTwice(each, stored(each.factory(), each.calls()), shared);
@@ -64,12 +64,31 @@ class ExactCopiesTest {
     restoreTwice(each, (DictValue) ValueJson.fromText(json), null);
   }
 
+  /** Keys that have become equal look like those of a library's table that could not be rebuilt. */
+  private static FieldChoice choiceOf(Case<?> each) {
+    return each.name().equals("such keys in the tables of a library") ? ALL.with(Declaration.STORING, "any") : ALL;
+  }
+
+  private static InstanceFactory factoryOf(Case<?> each) {
+    return new InstanceFactory() {
+      @Override
+      public Object code() {
+        return each.factory();
+      }
+
+      @Override
+      public void lookAtTwin(Consumer<Object> look) {
+        look.accept(each.factory().get());
+      }
+    };
+  }
+
   private static <T> void restoreTwice(Case<T> each, DictValue first, SharedLayouts shared) {
     DictValue state = first;
     for (int restores = 0; restores < 2; restores++) {
       HardFields.IS_LATER.set(true);
       T copy = each.factory().get();
-      DurableFields fields = new DurableFields(copy, ALL, shared);
+      DurableFields fields = new DurableFields(copy, choiceOf(each), factoryOf(each), shared);
       assertThat(fields.restore(state)).isEmpty();
       DictValue next = fields.changed();
       assertThat(fields.changed()).as("an idle object writes nothing").isNull();

@@ -74,7 +74,7 @@ final class HardFields {
 
   private static <T> void print(Case<T> each) {
     T instance = each.factory.get();
-    DurableFields fields = new DurableFields(instance, Set.of());
+    DurableFields fields = new DurableFields(instance, DurableFieldsTest.DECLARED);
     each.calls.accept(instance);
     try {
       System.out.println(each.name + "\t" + ValueJson.toText(fields.changed()));

@@ -10,8 +10,6 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.TreeMultimap;
 import io.holdfast.model.fields.DurableFieldsTest.Box;
-import io.holdfast.value.DictValue;
-import io.holdfast.value.ValueJson;
 import java.io.ObjectInputStream;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -59,7 +57,7 @@ class TransientFieldsTest {
   @Test
   void aTransientFieldRefersToAnObjectOnlyWhileThatIsInTheState() {
     Box box = new Box();
-    DurableFields fields = new DurableFields(box, Set.of());
+    DurableFields fields = new DurableFields(box, DurableFieldsTest.DECLARED);
     Line line = new Line();
     line.order = new Order();
     line.order.lines.add(line);
@@ -68,9 +66,7 @@ class TransientFieldsTest {
     assertThat(copy.lines.get(0).order).isSameAs(copy);
 
     box.any = line;
-    DictValue state = fields.changed();
-    assertThat(ValueJson.toText(state)).doesNotContain("lines");
-    assertThat(((Line) restored(Box::new, state).any).order).isNull();
+    assertThatThrownBy(fields::changed).hasMessageContaining("Line.order is not stored");
   }
 
   static final class View {
@@ -92,9 +88,9 @@ class TransientFieldsTest {
   @Test
   void whatAConstructorWasGivenIsNotReplacedWithSomethingEmpty() {
     assertThatThrownBy(() -> stored(Box::new, box -> box.any = new View(new ArrayList<>(List.of("a")))))
-        .hasMessageContaining("any.source").hasMessageContaining("no constructor");
+        .hasMessageContaining("View.source").hasMessageContaining("no constructor");
     assertThatThrownBy(() -> stored(Box::new, box -> box.any = new Receipt(new Order())))
-        .hasMessageContaining("any.order").hasMessageContaining("no constructor");
+        .hasMessageContaining("Receipt.order").hasMessageContaining("no constructor");
   }
 
   static final class Seen {

@@ -1,6 +1,7 @@
 package io.holdfast.object.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.StateForm;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which static fields the log and {@code preflight} name. */
+/** Which static fields need a declaration. */
 class StaticFieldsTest {
   static class Base {
     static long inherited;
@@ -105,16 +106,17 @@ class StaticFieldsTest {
   }
 
   private static <T> List<String> named(Class<T> type, Supplier<T> factory) {
-    return SharedVerticle.durable("any", type, factory).recipe().orElseThrow().tryOut(0, null).warnings().stream()
-        .map(sentence -> sentence.replaceAll("the static field (\\S+) can change.*", "$1")).toList();
+    Throwable refusal = catchThrowable(() -> SharedVerticle.durable("any", type, factory).recipe().orElseThrow()
+        .tryOut(0, null));
+    return refusal == null ? List.of() : Pattern.compile("its field (\\S+) is static").matcher(refusal.getMessage())
+        .results().map(found -> found.group(1)).toList();
   }
 
   @Test
   void thoseThatCanChangeAreNamedForTheClassAndForThoseInItsState() {
-    assertThat(named(Changing.class, Changing::new)).containsExactlyInAnyOrder("Base.inherited", "Changing.ATOMIC",
-        "Changing.ADDER", "Changing.CACHE", "Changing.SHARED", "Changing.TEXT", "Changing.IDS", "Changing.counter",
-        "Changing.current", "Item.nextId");
-    assertThat(named(Form.class, Form::new)).containsExactly("Form.nextId");
+    assertThat(named(Changing.class, Changing::new)).containsExactlyInAnyOrder("inherited", "ATOMIC", "ADDER", "CACHE",
+        "SHARED", "TEXT", "IDS", "counter", "current", "Item.nextId");
+    assertThat(named(Form.class, Form::new)).containsExactly("nextId");
   }
 
   @Test

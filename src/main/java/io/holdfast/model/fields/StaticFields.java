@@ -1,8 +1,9 @@
-package io.holdfast.object.instance;
+package io.holdfast.model.fields;
 
 import static io.holdfast.model.reference.RemoteTypes.vendorOf;
 
-import io.holdfast.model.fields.Dependencies;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -19,20 +20,29 @@ import java.util.stream.Stream;
 
 /**
  * Finds the static fields that can change. They are not stored, so a counter among them starts again after a takeover.
- * This is a guess, which only warns. It runs no method of the user's classes.
+ * This is a guess, which a declaration overrules. It runs no method of the user's classes.
  *
  * @param ofState the classes of the objects in the state
  */
-record StaticFields(Class<?> root, Collection<Class<?>> ofState) {
+record StaticFields(Class<?> root, FieldChoice choice, Collection<Class<?>> ofState) {
   private static final Pattern UNMODIFIABLE = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Persistent");
   private static final int DEEPEST = 3;
 
-  /** A sentence for each such field of this class and its superclasses, unless they are a library's. */
-  List<String> warningsOf(Class<?> type) {
-    return fieldsOf(type).filter(field -> Modifier.isStatic(field.getModifiers()) && canChange(field, null, 0))
-        .map(field -> "the static field " + field.getDeclaringClass().getSimpleName() + "." + field.getName()
-            + " can change, but is not stored, so it starts afresh after a restart or takeover. If it holds data, "
-            + "make it an instance field; otherwise make it final and unmodifiable").toList();
+  /** Checks those of this class and its superclasses, those that it uses, and those of the static methods it calls. */
+  void check(Class<?> type, FieldDoubts found) {
+    Stream<Class<?>> users = choice.isForeign(type) ? Stream.empty() // a library has caches everywhere
+        : Stream.concat(Stream.of(type), CalledMethods.helpersOf(type));
+    Stream.concat(fieldsOf(type), users.flatMap(CalledMethods::staticFieldsOf)).distinct()
+        .filter(field -> Modifier.isStatic(field.getModifiers()) && isInSource(field)
+            && isOfUser(field.getDeclaringClass()) && !choice.declares(Declaration.WITHOUT, field, root)
+            && !choice.declares(Declaration.REBUILDING, field, root) && canChange(field, null, 0))
+        .forEach(field -> found.add(field, "is static and can change, but is not stored, so it starts afresh after a "
+            + "restart or takeover; make it an instance field if it holds data, or declare without(NAME)"));
+  }
+
+  /** Compilers and agents add fields, and do not always mark them as synthetic. */
+  private static boolean isInSource(Field field) {
+    return !field.isSynthetic() && !field.getName().contains("$");
   }
 
   private Stream<Field> fieldsOf(Class<?> type) {
@@ -44,12 +54,17 @@ record StaticFields(Class<?> root, Collection<Class<?>> ofState) {
     } catch (LinkageError missingLibrary) {
       return Stream.empty();
     }
-    // Compilers and agents add fields, and do not always mark them as synthetic.
-    return all.stream().filter(field -> !field.isSynthetic() && !field.getName().contains("$"));
+    return all.stream().filter(StaticFields::isInSource);
   }
 
   private boolean isOfUser(Class<?> type) {
-    return !RemoteTypes.isOfJdk(type) && vendorOf(type.getName()).equals(vendorOf(root.getName()));
+    return isOfUser(type, root);
+  }
+
+  /** The class of the instance stands for the application, unless it is the JDK's. */
+  static boolean isOfUser(Class<?> type, Class<?> root) {
+    return !RemoteTypes.isOfJdk(type) && !OperationModel.isOfHoldfast(type) && (RemoteTypes.isOfJdk(root)
+        || vendorOf(type.getName()).equals(vendorOf(root.getName())));
   }
 
   private boolean canChange(Field field, Object owner, int depth) {
