@@ -97,9 +97,7 @@ public final class Comparison {
     at("on an instance that is stored", -1);
     try (KitInstance lasting = newInstance()) {
       lasting.begin(null);
-      List<KitAnswer> answers = answersOf(lasting);
-      warnings.addAll(lasting.warnings());
-      return answers;
+      return answersOf(lasting);
     }
   }
 
@@ -131,7 +129,6 @@ public final class Comparison {
       try (KitInstance restored = newInstance()) {
         restored.begin(i == 0 ? first : outcomes.get(i - 1).stored());
         outcome = restored.call(calls.get(i), i + 1 == calls.size() || !calls.get(i + 1).waits());
-        warnings.addAll(restored.warnings());
       }
       outcomes.add(outcome);
       requireFields(outcome.fields(), outcome.stored(), false);
@@ -164,7 +161,6 @@ public final class Comparison {
         for (current = i + 1; current < Math.min(seen.size(), i + 1 + CALLS_AHEAD); current++) {
           answers.add(new Answered(current, restored.call(calls.get(current), false).answer()));
         }
-        warnings.addAll(restored.warnings());
       }
     }
     List<KitAnswer> after = localAnswers(calls);
@@ -193,7 +189,7 @@ public final class Comparison {
     }
     throw new KitFailure("it " + restored + ", but on a local instance it " + before + (unstored.isEmpty() ? ""
         : ". These fields are not stored, and a restore has changed them: " + unstored.stream().limit(CALLS_SHOWN)
-            .collect(Collectors.joining(", ")) + ". Store them, or rebuild them in afterRestore()"), null);
+            .collect(Collectors.joining(", ")) + ". Store them, or compute them in afterRestore()"), null);
   }
 
   private void requireFields(FieldPicture original, StateBecame stored, boolean isFromOtherJvm) {

@@ -87,10 +87,9 @@ public final class DurableKit {
   /**
    * Makes the calls, and blocks until they are compared. The new JVM takes a second or two.
    *
-   * @return the warnings, which are also logged: those that a host would log, and what the kit could not compare,
-   *     such as answers that depend on the time
+   * @return what the kit could not compare, such as answers that depend on the time. It is also logged
    * @throws AssertionError with the call or the path of the field that differs, or with the reason why a host would
-   *     refuse the class or a call
+   *     refuse the class or a call. That lists all fields that need a declaration by then
    * @throws IllegalArgumentException if a call does not fit the class, or the deployment cannot be sent to a new JVM
    */
   public List<String> verify() {

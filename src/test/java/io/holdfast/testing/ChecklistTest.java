@@ -79,14 +79,13 @@ class ChecklistTest extends HostPerTest {
   }
 
   private static SharedVerticle letters() {
-    return SharedVerticle.durable("letters", Letters.class, Letters::new);
+    return SharedVerticle.durable("letters", Letters.class, Letters::new).without("nextId");
   }
 
   @Test
-  @LongTest
-  void theKitWarnsOfAStaticField() {
-    assertThat(DurableKit.of(vertx -> letters()).call("write", 1).verify())
-        .anySatisfy(warning -> assertThat(warning).contains("static", "nextId"));
+  void theKitRefusesAStaticField() {
+    assertThatThrownBy(DurableKit.of(vertx -> SharedVerticle.durable("letters", Letters.class, Letters::new))
+        .call("write", 1)::verify).hasMessageContainingAll("nextId is static", "without(\"nextId\")");
   }
 
   @Test

@@ -255,18 +255,17 @@ class DurableKitTest {
 
   @Test
   @LongTest
-  void rightClassesPassWithTheWarningsOfAHostAndThoseOfTheKit() {
+  void rightClassesPassAndTheKitSaysWhatItCouldNotCompare() {
     assertThat(DurableKit.verifyAll(List.of(
         DurableKit.of(vertx -> catalog().only("items", "lookups").afterRestore(Catalog.class, Catalog::rebuild))
             .randomCalls(20, 1),
-        DurableKit.of(vertx -> SharedVerticle.durable("orders", Orders.class, Orders::new)).randomCalls(20, 1),
-        DurableKit.of(vertx -> SharedVerticle.singleton("tally", Tally.class, Tally::new)).call("add", 0)
-            .randomCalls(10, 1),
+        DurableKit.of(vertx -> SharedVerticle.durable("orders", Orders.class, Orders::new).without("total"))
+            .randomCalls(20, 1),
+        DurableKit.of(vertx -> SharedVerticle.singleton("tally", Tally.class, Tally::new).without("instances"))
+            .call("add", 0).randomCalls(10, 1),
         DurableKit.of(vertx -> SharedVerticle.durable("unused", Catalog.class, Catalog::new)).call("find", "tea"))))
         .satisfiesExactly(
-            warning -> assertThat(warning).startsWith("'orders': its field total is not stored"),
             warning -> assertThat(warning).startsWith("'orders': the answers of place were not compared"),
-            warning -> assertThat(warning).startsWith("'tally'").contains("static", "instances"),
             warning -> assertThat(warning).startsWith("'unused': no call has changed its state"));
   }
 }

@@ -13,7 +13,6 @@ import io.holdfast.host.HostInside;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.value.RefValue;
@@ -44,12 +43,7 @@ class RestoredClassesTest {
         ForeignClasses.withIdentityKeys(), HardClasses.withLibraryFields(), HardClasses.withTimersAndExecutors(),
         allPerKey())
         .flatMap(List::stream).toList();
-    try (LogLines log = new LogLines(DurableKit.class.getName()).quiet()) {
-      List<String> warnings = DurableKit.verifyAll(all);
-      assertThat(warnings).as("all answers were compared; the warnings are about the libraries' own caches")
-          .isEqualTo(log.messages()).allMatch(each -> each.contains("is not stored")
-              || each.matches("'mutable(datetime|period)_.*gives to other keys.*"));
-    }
+    assertThat(DurableKit.verifyAll(all)).as("a warning counts as a difference").isEmpty();
   }
 
   /** The same class and calls with an object for each key. Other methods may take listeners, so it hides them. */
@@ -59,7 +53,8 @@ class RestoredClassesTest {
     String[] exposed = calls.stream().map(ScriptedCall::method).distinct().toArray(String[]::new);
     DurableKit kit = DurableKit.of(vertx -> {
       Recipe recipe = deployment.on(vertx).recipe().orElseThrow();
-      SharedVerticle verticle = perKey(name, recipe.type(), recipe.factory(), exposed);
+      SharedVerticle verticle = perKey(name, recipe.type(), recipe.factory(), exposed)
+          .without(ForeignClasses.AFRESH);
       JavaType typed = recipe.typed();
       return typed == null ? verticle
           : verticle.typeArguments(typed.getRawClass(), typed.getBindings().getTypeParameters().toArray(Type[]::new));

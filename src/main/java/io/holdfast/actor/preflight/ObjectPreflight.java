@@ -27,8 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -42,7 +40,6 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     Function<Recipe, Optional<String>> keyRules, Findings report) {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
-  private static final Pattern FIELD = Pattern.compile("\\bfield (\\S*[^\\s,;:.])");
 
   /** All reads fail with {@code NoSuchObject} or {@code Denied}. */
   public interface StoredObjects {
@@ -175,15 +172,8 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
 
   private void addWarnings(Recipe recipe, long version, Recipe.Trial trial) {
     trial.unknown().stream().sorted().forEach(field -> report.warn(recipe.name(), STATE, field, version, "the new "
-        + "class lacks the stored field " + field + ". The value is kept, but not read. If you have renamed the field, "
-        + "mark it @Formerly"));
-    trial.warnings().forEach(sentence -> report.warn(recipe.name(), STATE, subjectOf(sentence), version, sentence));
-  }
-
-  /** The name by which {@code --accept} knows a warning: the field that it names first. */
-  private static String subjectOf(String warning) {
-    Matcher field = FIELD.matcher(warning);
-    return field.find() ? field.group(1) : STATE;
+        + "class lacks the stored field " + field + ". The value is kept, but not read. To delete it, name the field in "
+        + "retired()"));
   }
 
   /**

@@ -57,9 +57,8 @@ public final class Recipe implements Cloneable {
    *
    * @param state what it would store instead; null if that is the same, or if it stores nothing
    * @param unknown the stored fields that it does not have, as {@code Class.field}
-   * @param warnings the sentences that a host would log about the class
    */
-  public record Trial(DictValue state, Set<String> unknown, List<String> warnings) {
+  public record Trial(DictValue state, Set<String> unknown) {
   }
 
   /** @param storesFields true for a durable object, false for a singleton. A state form is stored in both cases */
@@ -316,11 +315,26 @@ public final class Recipe implements Cloneable {
    */
   public void requireDeclarations() {
     try {
-      if (storesFields) {
+      if (hasState()) {
         ClassDoubts.refuse(type, fields);
       }
     } catch (UnfitField unfit) {
       throw new Failed("TypeError", "the state of " + type.getName() + " cannot be stored: " + unfit.getMessage());
+    }
+  }
+
+  /**
+   * Looks at the instance of a made-up key, so that a deployment fails before the first call would. Runs the factory.
+   *
+   * @throws HoldfastException if no key could be stored. A factory that throws may be right to refuse that key
+   */
+  public void requireStorableKeys() {
+    try {
+      withoutLastingTimers(() -> tryOut(0, null, new StateLayouts()));
+    } catch (HoldfastException unfit) {
+      if (!isThrownByUser(unfit)) {
+        throw unfit;
+      }
     }
   }
 
@@ -341,10 +355,10 @@ public final class Recipe implements Cloneable {
     try {
       InstanceState state = stateOf(instance, shared);
       if (state == null) {
-        return new Trial(null, Set.of(), List.of());
+        return new Trial(null, Set.of());
       }
       DictValue toStore = stored == null ? state.first() : state.take(version, stored);
-      return new Trial(toStore, state.unknown(), state.warnings());
+      return new Trial(toStore, state.unknown());
     } finally {
       PlainObject.close(name, instance);
     }
