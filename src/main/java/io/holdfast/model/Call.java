@@ -58,6 +58,7 @@ public abstract class Call {
   private Rescue rescue; // null if nobody takes the call over
   private volatile int rescues;
   private Consumer<HoldfastException> witness; // null for nearly all calls
+  private volatile Runnable beforeAnswer; // null for most calls
   private Author author;
   private PassedRights rights = PassedRights.ALL;
   private boolean hidesStack;
@@ -186,6 +187,23 @@ public abstract class Call {
     witness = witness == null ? first : witness;
   }
 
+  /** Runs the action once: when the call is answered, or leaves its object for another place. */
+  public final void beforeAnswer(Runnable action) {
+    leaveObject();
+    beforeAnswer = action;
+    if (answered) {
+      leaveObject();
+    }
+  }
+
+  private void leaveObject() {
+    Runnable action = beforeAnswer;
+    if (action != null) {
+      beforeAnswer = null;
+      action.run();
+    }
+  }
+
   /** The caller gets an exception of the operation without its stack. Call this before the call is routed. */
   public final void hideStack() {
     hidesStack = true;
@@ -288,6 +306,7 @@ public abstract class Call {
   private void answer(Value result, HoldfastException refusal) {
     HoldfastException failure = asTold(refusal);
     endSpan(failure);
+    leaveObject();
     Rescue helper = rescue;
     if (helper != null && failure != null && !answered) {
       rescue = null;
@@ -311,6 +330,7 @@ public abstract class Call {
       if (!each.answered) {
         each.answered = true;
         each.endSpan(failure);
+        each.leaveObject();
         if (toConfirm) {
           each.toConfirm();
         }

@@ -42,6 +42,11 @@ public record Origin(String object, long incarnation, long number, Origin before
     ContextInternal.LOCAL_MAP.get(duplicate, () -> new ConcurrentHashMap<>(2)).put(Origin.class, this);
   }
 
+  /** This operation without those that have led to it, for use as a key. */
+  public Origin alone() {
+    return new Origin(object, incarnation, number, null, 1);
+  }
+
   /** Whether both are the same operation, whatever has led to it. */
   public boolean isSameOperation(Origin other) {
     return number == other.number && incarnation == other.incarnation && object.equals(other.object);

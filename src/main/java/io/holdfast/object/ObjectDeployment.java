@@ -3,6 +3,8 @@ package io.holdfast.object;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ContextActivity;
+import io.holdfast.object.loop.InstanceHandlers;
+import io.holdfast.object.loop.ObjectWorkers;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -22,15 +24,18 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ObjectDeployment {
   /** What the object has opened, such as timers. */
-  final CloseFuture resources = new CloseFuture();
+  final CloseFuture resources;
   /** For its turns, which never leave their event loop. */
   final ContextInternal turns;
   /** For the methods of a plain class: with the threading model of the deployment. */
   final ContextInternal methods;
+  private volatile String name; // of its object; null until that is known
   private WorkerExecutor pool; // null unless the deployment has one of its own
 
   /** @param activity watches the context of the methods; null for none */
-  private ObjectDeployment(ContextInternal deployment, EventLoop loop, ContextActivity activity) {
+  private ObjectDeployment(ContextInternal deployment, EventLoop loop, ContextActivity activity,
+      CloseFuture resources) {
+    this.resources = resources;
     ContextInternal plain = like(deployment, deployment.threadingModel(), loop);
     methods = activity == null ? plain : activity.watch(plain);
     turns = deployment.isEventLoopContext() ? methods : like(deployment, ThreadingModel.EVENT_LOOP, loop);
@@ -44,17 +49,17 @@ public final class ObjectDeployment {
   }
 
   private ContextInternal like(ContextInternal deployment, ThreadingModel model, EventLoop loop) {
-    WorkerPool workers = deployment.workerPool();
+    WorkerPool workers = ObjectWorkers.of(deployment, () -> name);
     ContextBuilder builder = deployment.toBuilder().withThreadingModel(model).withEventLoop(loop)
         .withCloseFuture(resources);
-    return (model == ThreadingModel.EVENT_LOOP
-        ? builder.withWorkerPool(CallbackOrder.startingAfterCaller(workers)) : builder).build();
+    return builder.withWorkerPool(model == ThreadingModel.EVENT_LOOP ? CallbackOrder.startingAfterCaller(workers)
+        : workers).build();
   }
 
   /** Makes an object that belongs to this deployment. The factory runs in the object's context, too. */
   public static <T extends SharedObject<?>> T make(Context deployment, Supplier<T> factory) {
     ObjectDeployment own = new ObjectDeployment((ContextInternal) deployment,
-        ((ContextInternal) deployment).nettyEventLoop(), null);
+        ((ContextInternal) deployment).nettyEventLoop(), null, new CloseFuture());
     ContextInternal outer = own.turns.beginDispatch();
     try {
       T object = factory.get();
@@ -77,7 +82,13 @@ public final class ObjectDeployment {
    * @param activity a new one, to watch the context of the methods; null for none
    */
   public static ObjectDeployment beside(ContextInternal deployment, ContextInternal object, ContextActivity activity) {
-    return new ObjectDeployment(deployment, object.nettyEventLoop(), activity);
+    ObjectDeployment own = new ObjectDeployment(deployment, object.nettyEventLoop(), activity, new InstanceHandlers());
+    own.belongTo(ObjectWorkers.objectOf(object));
+    return own;
+  }
+
+  void belongTo(String object) {
+    name = object;
   }
 
   public ContextInternal methods() {

@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.model.call.WaitingBytes;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The limits of each object. A call beyond a limit is refused.
@@ -132,5 +133,11 @@ public final class ObjectLimits {
     historyBytes = bytes;
     stateBytes = largestState;
     return this;
+  }
+
+  /** The arguments of all calls that wait for their turn at one host. */
+  @ApiStatus.Internal
+  public WaitingBytes queuedBytes() {
+    return queuedBytes;
   }
 }

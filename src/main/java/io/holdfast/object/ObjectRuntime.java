@@ -28,6 +28,7 @@ import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.batch.BatchMember;
 import io.holdfast.object.batch.JoinCall;
 import io.holdfast.object.instance.PlainObject;
+import io.holdfast.object.loop.AwaitedObjects;
 import io.holdfast.object.paging.PageFault;
 import io.holdfast.object.paging.Pager;
 import io.holdfast.object.quota.Footprint;
@@ -113,6 +114,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     this.expiry = new Expiry(live, turn, this::expire);
     this.tracksUse = Names.isAnonymous(name);
     object.attach(turn);
+    if (object.deployment != null) {
+      object.deployment.belongTo(name);
+    }
     if (tracksUse) {
       touch();
     }
@@ -150,6 +154,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Runs the call, or queues it behind the one that is running. */
   public void call(Call call) {
+    if (call.origin() != null && object instanceof UserObject) {
+      AwaitedObjects.add(live.name, call);
+    }
     if ((turns.isBusy() || turns.isPaused()) && !live.hasEnded() && object instanceof UserObject<?> user
         && user.answersBesideTurns(call)) {
       return;
@@ -542,6 +549,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (!hasEnded()) {
       turns.pause(passing);
     }
+  }
+
+  /** See {@link TurnQueue#takeCalls}. */
+  public List<Call> takeQueuedCalls() {
+    return turns.takeCalls();
   }
 
   /** See {@link CallChecks#isRepeat}. */

@@ -405,9 +405,19 @@ final class TurnQueue {
       stopAwaitingLog();
       queuedCalls().toList().forEach(this::holdOrPass);
     }
-    if (!isBusy()) {
+    if (!isBusy() && size() > 0) {
       drainLater();
     }
+  }
+
+  /** Removes the calls that have not begun, and returns them. Returns none while the disk is awaited for one. */
+  List<Call> takeCalls() {
+    if (queued == null || awaitsDisk || turning) {
+      return List.of();
+    }
+    List<Call> calls = new ArrayList<>();
+    queued.removeIf(turn -> turn instanceof QueuedCall waiting && (!waiting.takeOut() || calls.add(waiting.call)));
+    return calls;
   }
 
   boolean isPaused() {

@@ -9,15 +9,18 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,6 +51,7 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
   private final KnownSchemas schemas = new KnownSchemas();
   private final Map<String, Long> storedVersions = new ConcurrentHashMap<>();
   private volatile Function<ActorClass, Future<?>> admission = code -> Future.succeededFuture();
+  private volatile BiConsumer<Set<String>, Runnable> removal = (leaving, step) -> step.run();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public ActorClasses() {
@@ -64,7 +68,31 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     changed();
   }
 
-  public synchronized Future<?> remove(Object deployment) {
+  /** A running call may still call other actors of its class, so the class stays until such calls have ended. */
+  public Future<?> remove(Object deployment) {
+    Set<String> leaving = typesOnlyOf(deployment);
+    if (leaving.isEmpty()) {
+      return removeNow(deployment);
+    }
+    Promise<Void> removed = Promise.promise();
+    removal.accept(leaving, () -> removeNow(deployment).<Void>mapEmpty().onComplete(removed));
+    return removed.future();
+  }
+
+  /** See {@code OnDemandObjects.beforeUndeployment}. */
+  public void removeWith(BiConsumer<Set<String>, Runnable> ofHost) {
+    removal = ofHost;
+  }
+
+  private synchronized Set<String> typesOnlyOf(Object deployment) {
+    Set<String> own = deployments.getOrDefault(deployment, List.of()).stream().map(ActorClass::name)
+        .collect(Collectors.toCollection(HashSet::new));
+    deployments.forEach((other, classes) -> classes.stream().filter(one -> !other.equals(deployment))
+        .forEach(one -> own.remove(one.name())));
+    return own;
+  }
+
+  private synchronized Future<?> removeNow(Object deployment) {
     List<ActorClass> removed = Objects.requireNonNullElse(deployments.remove(deployment), List.of());
     Optional.ofNullable(deployedTasks.remove(deployment)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
     changed();
@@ -281,9 +309,15 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
 
   /** Says that no class of this type is deployed, which are, and what to do. */
   public String missing(String type) {
+    List<ClassSchema> earlier = schemas.of(type);
+    if (!earlier.isEmpty() && earlier.get(earlier.size() - 1).isOfFields()) {
+      return "this host has no class for the keys of '" + type + "'; deploy it on every host, with "
+          + "SharedVerticle.perKey";
+    }
     List<String> known = models().stream().map(TypeModel::name).toList();
     return "this host has no actors of the type '" + HoldfastException.shortened(type) + "'"
         + (known.isEmpty() ? ", nor of any other" : ", but " + String.join(", ", known))
-        + "; deploy the class on every host, with 'serve --actors' or Actors.of, or start a worker that has it";
+        + "; deploy the class on every host, with SharedVerticle.perKey, Actors.of or 'serve --actors', or start a "
+        + "worker that has it";
   }
 }

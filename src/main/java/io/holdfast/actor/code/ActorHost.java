@@ -57,6 +57,11 @@ public interface ActorHost {
     return true;
   }
 
+  /** How long calls wait for a class that is not deployed. */
+  default long classWaitMs() {
+    return 0;
+  }
+
   /** How long the ends of delivered messages may gather before their senders store them; 0 for not at all. */
   default long settlementMs() {
     return 0;

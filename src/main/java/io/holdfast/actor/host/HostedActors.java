@@ -43,6 +43,7 @@ import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.PoolHost;
+import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.quota.QuotaAccount;
@@ -62,6 +63,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -127,7 +129,7 @@ public final class HostedActors implements OnDemandObjects {
   @Override
   public boolean call(Call call) {
     String name = call.target().name();
-    ActorTable table = tableOf(name);
+    ActorTable table = tableFor(name);
     if (table == null) {
       NoSuchObject unknown = call.target().incarnation() == CallTarget.ANY ? unknownType(name) : null;
       if (unknown != null) {
@@ -141,6 +143,16 @@ public final class HostedActors implements OnDemandObjects {
       table.sessions().admit(call, () -> offered.whenKnown(ActorNames.type(name), () -> table.call(call)));
     }
     return true;
+  }
+
+  /** A type that has no actors yet is known only by its schema, while its class is about to be deployed again. */
+  private ActorTable tableFor(String name) {
+    ActorTable covering = tableOf(name);
+    String type = covering != null ? null : ActorNames.type(name);
+    if (type == null || classes.schemas().of(type).isEmpty() || !directory.isUnused(name)) {
+      return covering;
+    }
+    return tableOf(directory.layout().partitionOf(name)).filter(table -> table.classWaitMs(type) > 0).orElse(null);
   }
 
   /** Sends a call to its actor, at whichever host that runs. */
@@ -238,6 +250,16 @@ public final class HostedActors implements OnDemandObjects {
   @Override
   public Optional<ActorTable> tableOf(int partition) {
     return Optional.ofNullable(tables.get(partition));
+  }
+
+  @Override
+  public Map<Integer, ActorTable> tablesWithCode() {
+    return classes.models().isEmpty() ? Map.of() : tables;
+  }
+
+  @Override
+  public void beforeUndeployment(BiConsumer<Set<String>, Runnable> step) {
+    classes.removeWith(step);
   }
 
   /** The log of a partition; empty unless this host leads it. */
@@ -457,6 +479,11 @@ public final class HostedActors implements OnDemandObjects {
     OfPartition(int partition, ObjectVerticle.ObjectServices own) {
       this.partition = partition;
       this.own = own;
+    }
+
+    @Override
+    public long classWaitMs() {
+      return StandingInstance.CLASS_WAIT_MS;
     }
 
     @Override

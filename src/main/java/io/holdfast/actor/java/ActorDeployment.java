@@ -3,6 +3,7 @@ package io.holdfast.actor.java;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.Loop;
+import io.holdfast.object.loop.ObjectWorkers;
 import io.holdfast.system.OwnThreads;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
@@ -39,7 +40,7 @@ public final class ActorDeployment {
 
     private OnLoop(EventLoop loop) {
       context = deployment.toBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop(loop)
-          .withWorkerPool(CallbackOrder.startingAfterCaller(deployment.workerPool()))
+          .withWorkerPool(CallbackOrder.startingAfterCaller(ObjectWorkers.of(deployment, () -> null)))
           .withCloseFuture(resources).build();
       context.config(); // it is copied at the first use, when the deployment may be gone
     }

@@ -6,12 +6,14 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.instance.KeyedInstance;
 import io.holdfast.object.loop.CallbackOrder;
+import io.holdfast.object.loop.ObjectWorkers;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.WorkerPool;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -48,9 +50,11 @@ final class InstanceLife {
     ContextInternal deployment = type.deployment.context();
     isOnLoop = deployment == null || deployment.isEventLoopContext();
     handlers = deployment == null ? null : new OwnHandlers(deployment.closeFuture(), type.recipe.type());
+    WorkerPool workers = deployment == null ? null : ObjectWorkers.of(deployment, home::name);
     context = deployment == null ? home.clock().context() : deployment.toBuilder()
         .withThreadingModel(deployment.threadingModel()).withEventLoop(home.clock().context().nettyEventLoop())
-        .withCloseFuture(handlers).withWorkerPool(isOnLoop ? type.gatedWorkers : deployment.workerPool()).build();
+        .withCloseFuture(handlers).withWorkerPool(isOnLoop ? CallbackOrder.startingAfterCaller(workers) : workers)
+        .build();
   }
 
   /** Runs the task on its context, behind what is queued there. Callable from any thread. */

@@ -19,7 +19,6 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.instance.KeyedInstance;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.StateLayouts;
-import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
@@ -28,7 +27,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.WorkerPool;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +53,6 @@ public final class PerKeyClass implements ActorClass {
   final Recipe recipe;
   /** The lives that have an instance, or are about to make one. */
   final Set<InstanceLife> lives = ConcurrentHashMap.newKeySet();
-  /** For the blocking code of methods that run on event loops; null without a deployment. */
-  final WorkerPool gatedWorkers;
   private final ObjectType type;
   private final ActorRules rules;
   private final ClassRevision revision;
@@ -74,8 +70,6 @@ public final class PerKeyClass implements ActorClass {
     this.deployment = deployment;
     recipe = deployment.recipe();
     PerKeyRules.check(recipe, deployment.model()).ifPresent(this::warn);
-    gatedWorkers = deployment.context() == null ? null
-        : CallbackOrder.startingAfterCaller(deployment.context().workerPool());
     type = FactObject.STORED.withModel(deployment.model());
     rules = new ActorRules(false, Optional.of(deployment.rules().timeLimitMs()).filter(ms -> ms > 0), Optional.empty(),
         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),

@@ -229,6 +229,11 @@ final class ActorObject extends FactObject {
   }
 
   @Override
+  protected List<RunningOperation> runningCalls() {
+    return awaited() == null ? List.of() : List.of(awaited());
+  }
+
+  @Override
   protected OperationModel ofHost(Call call) {
     return StateEdit.operation(call.operation());
   }

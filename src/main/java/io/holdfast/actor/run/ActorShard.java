@@ -38,6 +38,7 @@ import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.session.NeededAnswers;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.WorkerReports;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -51,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 
@@ -94,6 +96,8 @@ public final class ActorShard {
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
   private final HeldActors holds = new HeldActors(this);
+  final PausedActors paused = new PausedActors(this, loaded.values());
+  private final AwaitedClasses awaitedClasses;
   final StallWatch<RunningOperation> stalls;
   final StateReads reads;
   private final Set<ActorCell> heldBack = new HashSet<>(); // their reminders are due, but paused or without a class
@@ -109,6 +113,7 @@ public final class ActorShard {
     this.table = table;
     this.loop = loop;
     spill = new ActorSpill(this);
+    awaitedClasses = new AwaitedClasses(this, table);
     stalls = new StallWatch<>(loop, LoggerFactory.getLogger(FailureLog.LOGGER), "actors");
     reads = new StateReads(this, loop);
   }
@@ -125,6 +130,12 @@ public final class ActorShard {
           table.requireOpen();
           return null;
         });
+  }
+
+  /** An actor is unloaded only when its facts are durable, so the others need no look. */
+  Future<Void> lastKept() {
+    return Future.join(Stream.concat(Stream.of(lastRemoval), loaded.values().stream()
+        .map(actor -> actor.runtime.lastKept())).filter(kept -> !kept.isComplete()).toList()).mapEmpty();
   }
 
   /** The durable facts of an idle actor; null if only the loop can tell its state. Any thread. */
@@ -174,6 +185,9 @@ public final class ActorShard {
       LoadedActor there = loaded.get(call.target().name());
       visitors.remove(there);
       actor = there != null ? use(there) : load(table.findOrAdd(call.target().name(), this));
+      if ((awaitedClasses.hasCallsOf(actor.name()) || awaitsClass(call, actor)) && awaitedClasses.takes(call)) {
+        return;
+      }
       requireAllowed(call, actor);
     } catch (HoldfastException refused) {
       call.fail(refused);
@@ -182,6 +196,7 @@ public final class ActorShard {
     if (readsStubs && readStubsFor(call, actor)) {
       return;
     }
+    paused.beforeCall(actor);
     OperationContext.trace(actor.codeContext(), call, actor.runtime.type());
     actor.meter().called(call.operation());
     if ((++calls & TIMED_OF - 1) != 0) {
@@ -214,18 +229,33 @@ public final class ActorShard {
     return !stubs.isEmpty();
   }
 
+  /** Messages and reminders need not wait here, because the host tries them again. */
+  private static boolean awaitsClass(Call call, LoadedActor actor) {
+    return lacksClass(call, actor) && !ActorObject.causeOf(call).isTriedAgain()
+        && !call.operation().equals(JointTurn.OPERATION);
+  }
+
+  private static boolean lacksClass(Call call, LoadedActor actor) {
+    return actor.code() == null && commonOperation(call, actor) == null
+        && !call.operation().equals(ObjectRuntime.RECEIVED) && StateEdit.operation(call.operation()) == null;
+  }
+
+  /** Null unless the call means an operation that every object has. */
+  private static OperationModel commonOperation(Call call, LoadedActor actor) {
+    return call.operation().equals(CommonNames.CANCEL) && ActorObject.causeOf(call).isTriedAgain()
+        || meansMethod(call, actor) ? null : ObjectOperations.MODEL.find(call.operation());
+  }
+
   private void requireAllowed(Call call, LoadedActor actor) {
     boolean isOfActor = ActorObject.causeOf(call).isTriedAgain();
-    OperationModel common = isOfActor && call.operation().equals(CommonNames.CANCEL) || meansMethod(call, actor) ? null
-        : ObjectOperations.MODEL.find(call.operation());
+    OperationModel common = commonOperation(call, actor);
     Caller caller = call.caller();
     if (call.operation().equals(JointTurn.OPERATION)) {
       throw OnDemandNames.refusalOfBatch(actor.name());
     } else if (call.operation().equals("expire_after")) {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
-    } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
-        && StateEdit.operation(call.operation()) == null) {
+    } else if (lacksClass(call, actor)) {
       throw new Unavailable(call + " did not run: " + table.classes.missing(actor.cell.counts.type));
     } else if (!isOfActor && isInternal(call, actor) && common == null) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
@@ -255,10 +285,19 @@ public final class ActorShard {
 
   /** Without its class, an actor may still have a method that the caller means. Then the call must not succeed. */
   private static boolean meansMethod(Call call, LoadedActor actor) {
+    String overload = call.arguments().overload();
+    if (actor.code() == null && overload != null && !overload.equals(CommonNames.OF_HOST) && schemasOf(actor)
+        .allMatch(ClassSchema::isOfFields)) {
+      return true; // a class of perKey may have a method with any name
+    }
     return CommonNames.isShared(call.operation()) && (actor.code() != null
         ? CommonNames.ownOperation(actor.runtime.type().model(), call.data()) != null
         : CommonNames.mayMeanMethod(call.data())
-            && actor.knownSchemas().stream().anyMatch(each -> each.operations().containsKey(call.operation())));
+            && schemasOf(actor).anyMatch(each -> each.operations().containsKey(call.operation())));
+  }
+
+  private static Stream<ClassSchema> schemasOf(LoadedActor actor) {
+    return actor.classes().schemas().of(actor.cell.counts.type).stream();
   }
 
   /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
@@ -541,6 +580,7 @@ public final class ActorShard {
     List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
     spill.close(reason);
     holds.close();
+    awaitedClasses.look();
     reads.close(reason);
     loaded.clear();
     visitors.clear();
@@ -587,6 +627,7 @@ public final class ActorShard {
   }
 
   void wakeHeld() {
+    awaitedClasses.look();
     heldBack.forEach(this::planReminder);
     heldBack.clear();
   }

@@ -23,6 +23,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.ServedTable;
+import io.holdfast.host.objects.WindDown.Activity;
 import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
@@ -41,6 +42,7 @@ import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.system.FileFailure;
 import io.holdfast.system.MappedIterator;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
@@ -69,6 +71,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,6 +112,8 @@ public final class ActorTable implements ServedTable {
   final FailureLog failureLog;
   /** The names of the actors that have {@link ActorCell#retries}. */
   final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
+  /** By type: until when calls wait for its class. The first that finds no class sets it. */
+  private final Map<String, Long> classDeadlines = new ConcurrentHashMap<>();
   private final Runnable stopListening;
   private volatile String unreadable; // why the latest read of an actor has failed; null if it has not
   private volatile HoldfastException closed; // null while it is open
@@ -144,6 +149,7 @@ public final class ActorTable implements ServedTable {
     toLookAt.forEach((shard, own) -> shard.loop.run(() -> shard.begin(own.iterator())));
     stopListening = classes.whenChanged(() -> {
       unfit.clear();
+      classDeadlines.keySet().removeIf(type -> classes.find(type) != null);
       indexes.classesChanged();
       wakeHeldWork();
     });
@@ -159,7 +165,7 @@ public final class ActorTable implements ServedTable {
 
   /** Looks again at the reminders and tasks that wait for their code, or for the end of a pause. */
   private void wakeHeldWork() {
-    shards.forEach(shard -> shard.loop.run(shard::wakeHeld));
+    shards.forEach(shard -> shard.loop.resume(shard::wakeHeld));
     firstLoop().run(reminders::restart);
     firstLoop().run(outboxes::classesChanged);
   }
@@ -172,6 +178,12 @@ public final class ActorTable implements ServedTable {
     ActorCounts known = type == null ? null : counts.get(type);
     return known != null && known.hasAny() || type != null && classes.find(type) != null
         || host.layout().spreadsActor(name);
+  }
+
+  /** For how much longer calls wait for the class of this type, which this host lacks. */
+  public long classWaitMs(String type) {
+    long nowMs = firstLoop().nowMs();
+    return classDeadlines.computeIfAbsent(type, first -> nowMs + host.classWaitMs()) - nowMs;
   }
 
   /** Whether this actor is in the heap, and has a state, a reminder or a message. */
@@ -248,8 +260,9 @@ public final class ActorTable implements ServedTable {
 
   /** Tells the operator. @return the error for the calls of an actor that could not be read */
   Unavailable unreadable(Throwable why) {
-    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); try again in a moment. "
-        + "The host rebuilds a damaged file from its journal, and 'holdfast top' says if it cannot";
+    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); "
+        + FileFailure.advice(why, "try again in a moment. The host rebuilds a damaged file from its journal, and "
+            + "'holdfast top' says if it cannot");
     if (unreadable == null && !file.isLost()) { // the journal reports a lost file, and its repair
       log.warn(what, why);
       unreadable = what;
@@ -300,11 +313,12 @@ public final class ActorTable implements ServedTable {
 
   /**
    * @param waits whether the caller can wait for a type that is not known at all
-   * @throws HoldfastException if no class of that actor is deployed
+   * @throws HoldfastException if no class of that actor is deployed, or about to be
    */
   String requireClassOf(String actor, boolean waits) {
-    if (classes.find(ActorNames.type(actor)) == null && host.needsClassOfTarget()) {
-      String why = "'" + actor + "' cannot be called: " + classes.missing(ActorNames.type(actor));
+    String type = ActorNames.type(actor);
+    if (classes.find(type) == null && host.needsClassOfTarget() && !(covers(actor) && classWaitMs(type) > 0)) {
+      String why = "'" + actor + "' cannot be called: " + classes.missing(type);
       throw waits || covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
     }
     return actor;
@@ -559,6 +573,22 @@ public final class ActorTable implements ServedTable {
           actor.cell.exists() ? Future.succeededFuture() : AnswerErasure.of(actor))).toList()).mapEmpty());
     }
     return ended;
+  }
+
+  @Override
+  public Future<List<Activity>> pause(Object holder, Predicate<String> types, Predicate<Call> passes) {
+    return Future.all(shards.stream().map(shard -> on(shard, () -> shard.paused.pause(holder, types, passes))).toList())
+        .map(all -> all.<List<Activity>>list().stream().flatMap(List::stream).toList());
+  }
+
+  @Override
+  public void resume(Object holder) {
+    onEachShard(shard -> shard.paused.resume(holder));
+  }
+
+  @Override
+  public Future<?> lastKept() {
+    return Future.join(shards.stream().map(shard -> on(shard, shard::lastKept).compose(kept -> kept)).toList());
   }
 
   /** Unloads the actors that are not busy. */

@@ -119,7 +119,8 @@ public final class LoadedActor implements ActorSite {
 
   /** Whether it does something that would be lost if it were unloaded. */
   boolean isBusy() {
-    return runtime.isBusy() || unreleased != null || runtime.whyEnded() != null; // a broken one has no state to keep
+    return runtime.isBusy() || runtime.queuedTurns() > 0 || unreleased != null
+        || runtime.whyEnded() != null; // a broken one has no state to keep
   }
 
   /** Whether nobody would notice if it were unloaded. */

@@ -25,6 +25,7 @@ import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.model.call.WaitingBytes;
 import io.holdfast.object.Clock;
+import io.holdfast.object.loop.SpareWorkers;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.RefValue;
@@ -119,7 +120,12 @@ public final class CallMaker {
     long deadline = deadline(terms, wait);
     TraceContext trace = trace(type, operation, promise);
     Origin origin = Origin.current();
-    CallMemory memory = persists ? CallMemory.UNCOUNTED : admit(reference.name(), operation, arguments, promise);
+    Unavailable starving = persists ? null : SpareWorkers.beforeCall(reference.name(), promise.future());
+    if (starving != null) {
+      promise.fail(starving);
+    }
+    CallMemory memory = starving != null ? null
+        : persists ? CallMemory.UNCOUNTED : admit(reference.name(), operation, arguments, promise);
     inOrder(reference.held(), arguments, passed, deadline, promise, memory, complete -> begin(new CallRequest(reference,
         reference.begin(), operation, complete, !wait.isNone(), persists, holder, terms, deadline, converter, origin,
         trace, promise, memory)));

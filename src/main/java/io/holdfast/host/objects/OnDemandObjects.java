@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -73,6 +74,15 @@ public interface OnDemandObjects {
 
   /** Empty unless this host leads that partition. */
   Optional<? extends ServedTable> tableOf(int partition);
+
+  /** The tables of the partitions that this host leads, by partition. Empty while it has no class. */
+  default Map<Integer, ? extends ServedTable> tablesWithCode() {
+    return Map.of();
+  }
+
+  /** The step gets the types that are about to lose their class. It runs their removal when they are at rest. */
+  default void beforeUndeployment(BiConsumer<Set<String>, Runnable> step) {
+  }
 
   // ---------------------------------------------------------------- operations
 

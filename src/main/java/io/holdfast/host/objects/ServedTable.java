@@ -3,12 +3,14 @@ package io.holdfast.host.objects;
 import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A table that this host serves, for one term. Futures complete on any thread. */
@@ -26,6 +28,24 @@ public interface ServedTable extends ExtensionTable {
 
   default boolean hasAnyOf(String type) {
     return false;
+  }
+
+  /**
+   * Holds back the calls of these types that have not begun, except those that pass. Gives the objects that run a call.
+   *
+   * @param holder its next pause replaces this one
+   */
+  default Future<List<WindDown.Activity>> pause(Object holder, Predicate<String> types, Predicate<Call> passes) {
+    return Future.succeededFuture(List.of());
+  }
+
+  /** Ends the pause of this holder. */
+  default void resume(Object holder) {
+  }
+
+  /** Completes when all that its objects have decided so far is durable. */
+  default Future<?> lastKept() {
+    return Future.succeededFuture();
   }
 
   /** A sentence for each type that this host cannot run. */

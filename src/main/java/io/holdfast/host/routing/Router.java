@@ -86,7 +86,7 @@ public final class Router implements Routes {
    * permissions are checked, so every entrance for untrusted callers must use it.
    */
   public void call(Call call, Principal who) {
-    if (parksOutsideCalls && parks(call)) {
+    if (parksOutsideCalls && call.origin() == null && parks(call)) {
       return;
     } else if (who == Principal.TRUSTED) {
       call(call);
@@ -362,7 +362,7 @@ public final class Router implements Routes {
 
   /**
    * From now on, what listeners bring for the Java actors here waits for the stop, after which its clients repeat it.
-   * The application stops meanwhile, and may close what these actors use.
+   * The application stops meanwhile, and may close what these actors use. The calls of running operations pass.
    */
   public void parkOutsideCalls() {
     parksOutsideCalls = true;
