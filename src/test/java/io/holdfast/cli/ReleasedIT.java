@@ -107,7 +107,9 @@ class ReleasedIT {
     working = directory;
     List<String> commands = Files.readAllLines(RELEASED.resolve(version).resolve("programs.txt"));
     List<String> serve = new ArrayList<>(List.of("--config", "conf/holdfast.json"));
-    serve.addAll(List.of(commands.get(0).replace("./holdfast serve ", "").split(" ")));
+    // The upgrade step for a deployed class without a state form.
+    String upgraded = commands.get(0).replaceAll("--deploy \\w+=(java\\.\\S+|Chat\\b)", "$0,durability=memory");
+    serve.addAll(List.of(upgraded.replace("./holdfast serve ", "").split(" ")));
     try (TestHost host = TestHost.serve(directory, serve.toArray(String[]::new))) {
       bridge = host.at("bridge");
       python = host.at("python");
