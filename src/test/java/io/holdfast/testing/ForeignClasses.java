@@ -95,9 +95,6 @@ import org.springframework.util.LinkedMultiValueMap;
 /** Classes of the JDK and of libraries, each as a durable object with seeded calls. Holdfast's authors wrote none. */
 public final class ForeignClasses {
   private static final int CALLS = TestExtent.of(20, 300);
-  /** The fields that Holdfast asks about in these classes: caches, and counters that only name an instance. */
-  static final String[] AFRESH = {"MapIteratorCache.cacheEntry", "AbstractHistogram.constructorArgsTypes",
-      "AbstractHistogramBase.constructionIdentityCount", "DoubleHistogram.constructorArgTypes"};
 
   /** A factory that reaches the new JVM. */
   private interface Factory<T> extends Supplier<T>, Serializable {
@@ -106,11 +103,16 @@ public final class ForeignClasses {
   private ForeignClasses() {
   }
 
+  /** What Holdfast asks about in these classes: a cache, and an object that a factory has captured. */
+  static SharedVerticle declared(SharedVerticle verticle) {
+    return verticle.without("MapIteratorCache.cacheEntry", "ContainerNode._nodeFactory");
+  }
+
   /** @param methods their names, with spaces between them */
   private static <T> DurableKit of(Class<T> type, Factory<? extends T> factory, String methods, Class<?>... arguments) {
     String name = type.getName() + Stream.of(arguments).map(each -> "-" + each.getSimpleName()).collect(joining());
     return DurableKit.of(vertx -> {
-      SharedVerticle verticle = SharedVerticle.durable(name, type, factory).without(AFRESH);
+      SharedVerticle verticle = declared(SharedVerticle.durable(name, type, factory));
       return arguments.length == 0 ? verticle : verticle.typeArguments(type, arguments);
     }).randomCalls(CALLS, Seeds.of(name.hashCode()), methods.split(" "));
   }

@@ -53,8 +53,7 @@ class RestoredClassesTest {
     String[] exposed = calls.stream().map(ScriptedCall::method).distinct().toArray(String[]::new);
     DurableKit kit = DurableKit.of(vertx -> {
       Recipe recipe = deployment.on(vertx).recipe().orElseThrow();
-      SharedVerticle verticle = perKey(name, recipe.type(), recipe.factory(), exposed)
-          .without(ForeignClasses.AFRESH);
+      SharedVerticle verticle = ForeignClasses.declared(perKey(name, recipe.type(), recipe.factory(), exposed));
       JavaType typed = recipe.typed();
       return typed == null ? verticle
           : verticle.typeArguments(typed.getRawClass(), typed.getBindings().getTypeParameters().toArray(Type[]::new));

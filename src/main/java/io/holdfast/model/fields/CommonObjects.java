@@ -47,7 +47,7 @@ final class CommonObjects {
   /** A guess. The immutable classes of libraries have arrays and caches. */
   private boolean mayChange(Home home) {
     if (home.layout instanceof ObjectLayout own) {
-      return !layouts.classNames.isOfLibrary(own.type)
+      return !layouts.classNames.isOfLibrary(own.type) && !layouts.choice.isOfLibrary(own.type, layouts.root)
           && (!own.looksImmutable() || home.children.values().stream().anyMatch(this::mayChange));
     } else if (home.layout instanceof Holding holding && holding.fill() == null) {
       return home.children.values().stream().anyMatch(this::mayChange);

@@ -1,6 +1,8 @@
 package io.holdfast.model.fields;
 
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.reference.RemoteTypes;
+import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -53,6 +55,15 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
   /** Whether a class has neither the vendor nor the jar of the factory. */
   boolean isForeign(Class<?> type) {
     return author != null && !HandedObjects.isBeside(type, author);
+  }
+
+  /**
+   * The instance's class stands for the application, unless it is a foreign collection or value, such as Guava's. Then
+   * the static and transient fields of foreign classes are a library's caches.
+   */
+  boolean isOfLibrary(Class<?> type, Class<?> root) {
+    return isForeign(type) && isForeign(root) && !RemoteTypes.isOfJdk(root) && Stream.of(Serializable.class,
+        Iterable.class, Map.class).anyMatch(kind -> kind.isAssignableFrom(root));
   }
 
   public Set<String> named(Declaration declaration) {

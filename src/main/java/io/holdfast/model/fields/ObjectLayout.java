@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.reference.RemoteTypes;
 import java.io.Externalizable;
-import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -19,7 +18,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -30,8 +28,6 @@ final class ObjectLayout implements FieldLayout {
   private static final Set<String> SERIAL_METHODS = Set.of("writeObject", "writeReplace", "readObject");
   /** Libraries extend these for the nodes of their tables. Their two fields are fixed by their serial form. */
   private static final Set<Class<?>> ENTRIES = Set.of(SimpleEntry.class, SimpleImmutableEntry.class);
-  /** Such a class of another vendor is a library's, even if it is the instance's own class. */
-  private static final List<Class<?>> CACHING = List.of(Serializable.class, Iterable.class, Map.class);
 
   final Class<?> type;
   /** Those of superclasses first. */
@@ -90,7 +86,7 @@ final class ObjectLayout implements FieldLayout {
       isNamed = choice.leavesOut(field, owner, root);
       isState = choice.declares(FieldChoice.Declaration.STORING, field, root);
       isRebuilt = choice.declares(FieldChoice.Declaration.REBUILDING, field, root);
-      isOfLibrary = choice.isForeign(owner) && CACHING.stream().anyMatch(kind -> kind.isAssignableFrom(owner));
+      isOfLibrary = choice.isOfLibrary(owner, root);
       isTransient = isMarked && !isNamed && !isState;
       holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
       isDependency = !isNamed && !isTransient && !holdsAddresses && Dependencies.include(type);

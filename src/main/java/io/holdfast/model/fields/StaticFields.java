@@ -34,7 +34,8 @@ record StaticFields(Class<?> root, FieldChoice choice, Collection<Class<?>> ofSt
         : Stream.concat(Stream.of(type), CalledMethods.helpersOf(type));
     Stream.concat(fieldsOf(type), users.flatMap(CalledMethods::staticFieldsOf)).distinct()
         .filter(field -> Modifier.isStatic(field.getModifiers()) && isInSource(field)
-            && isOfUser(field.getDeclaringClass()) && !choice.declares(Declaration.WITHOUT, field, root)
+            && isOfUser(field.getDeclaringClass()) && !choice.isOfLibrary(field.getDeclaringClass(), root)
+            && !choice.declares(Declaration.WITHOUT, field, root)
             && !choice.declares(Declaration.REBUILDING, field, root) && canChange(field, null, 0))
         .forEach(field -> found.add(field, "is static and can change, but is not stored, so it starts afresh after a "
             + "restart or takeover; make it an instance field if it holds data, or declare without(NAME)"));
