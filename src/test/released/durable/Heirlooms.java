@@ -22,9 +22,12 @@ import java.util.function.Consumer;
 /**
  * Takes steps with durable objects, and compares each answer with that of an instance that was never stored:
  * {@code Heirlooms DATA FIRST LAST}. The data has the steps before the first.
+ *
+ * <p>{@code ReleasedFieldsTest} compiles this file against the {@link Kinds} of each release, so upgrade steps go here.
  */
 public final class Heirlooms {
   private static final long PATIENCE_S = 30;
+  private static final List<String> KEYED = List.of("Scalars", "Records", "Graph", "Ledger");
 
   public interface Ear {
     Future<Void> hear(String sound);
@@ -141,8 +144,17 @@ public final class Heirlooms {
     }
   }
 
+  /** Adds the declarations that later versions ask for. */
+  private static SharedVerticle declared(Class<?> type, SharedVerticle verticle) {
+    return switch (type.getSimpleName()) {
+      case "Heir" -> verticle.without("cache");
+      default -> verticle;
+    };
+  }
+
   private <T> T deploy(Class<T> type, String method) {
-    vertx.deployVerticle(SharedVerticle.durable(type.getSimpleName(), type, () -> create(type), method)).await();
+    SharedVerticle verticle = SharedVerticle.durable(type.getSimpleName(), type, () -> create(type), method);
+    vertx.deployVerticle(declared(type, verticle)).await();
     return create(type);
   }
 
@@ -161,19 +173,21 @@ public final class Heirlooms {
   }
 
   private void stepKeys() {
+    List<Class<? extends Kind>> kinds = Kinds.ALL.stream()
+        .filter(kind -> KEYED.contains(kind.getSimpleName())).toList();
+    if (kinds.size() < KEYED.size()) {
+      return; // version 0.8 has no keys
+    }
     vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, Account::new)).await();
     for (String key : List.of("ann", "bob", "42")) {
       step("account/" + key, new Account(key));
     }
-    for (Class<? extends Kind> type : List.of(Kinds.Scalars.class, Kinds.Records.class, Kinds.Graph.class,
-        Kinds.Ledger.class)) {
-      stepKey(type);
-    }
+    kinds.forEach(this::stepKey);
   }
 
   private <T extends Kind> void stepKey(Class<T> type) {
     String name = type.getSimpleName().toLowerCase(Locale.ROOT);
-    vertx.deployVerticle(SharedVerticle.perKey(name, type, key -> create(type), "step")).await();
+    vertx.deployVerticle(declared(type, SharedVerticle.perKey(name, type, key -> create(type), "step"))).await();
     step(name + "/1", create(type));
   }
 
