@@ -12,6 +12,7 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.host.PlainNodes;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.slow.Grinder;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -46,7 +47,7 @@ public final class Neighbours {
   public static void main(String[] arguments) {
     int seconds = Integer.parseInt(arguments[0]);
     try (PlainNodes nodes = new PlainNodes()) {
-      Host host = await(Host.start(nodes.add(ONE_LOOP), new HostOptions()));
+      Host host = await(Host.start(nodes.add(ONE_LOOP), new HostOptions().setJournal(new MemoryJournal())));
       Vertx other = nodes.add(ONE_LOOP);
       measure("in memory", host, other, await(SharedObjects.connect(other)), seconds);
       int port = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0))).port();

@@ -65,7 +65,8 @@ public final class Host extends HostInternals implements Shareable {
    * <p>Verticles share the host. The first one that calls this starts it, and later ones get the same host, with their
    * types added; their other options have no effect. It stays when they are undeployed.
    *
-   * <p>On a clustered Vert.x, clients may have connected before. They use this host from then on.
+   * <p>On a clustered Vert.x, clients may have connected before. They use this host from then on. A host with
+   * neither a journal nor {@code setJournal(new MemoryJournal())} begins no cluster there: it waits for a leader.
    *
    * @return completes when the host accepts calls. Fails if the instance is closed or the journal cannot be used. Also
    *     fails if the instance has a host already, unless a verticle calls this and that host has the journal that it

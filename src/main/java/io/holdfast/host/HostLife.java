@@ -65,7 +65,6 @@ final class HostLife {
     clock = parts.clock;
     directory = parts.directory;
     router = parts.router;
-    ready.future().onSuccess(started -> HostStart.warnIfApartFromVoters(vertx, options, directory));
     stopWatchingClasses = parts.extension.classes().whenChanged(() ->
         parts.extension.classes().models().forEach(parts.types::notePlanning));
     idleChore = dropIdleRegularly();

@@ -294,7 +294,7 @@ public final class HostOptions {
    * there. By default a host waits until an existing cluster gives it a vote.
    *
    * <p>A host without such a journal waits for a voter if this is more than 0. Otherwise, on a clustered Vert.x that
-   * the program has made itself, it may begin a cluster whose objects live in memory.
+   * the program has made itself, one with a {@link MemoryJournal} may begin a cluster in memory.
    */
   public HostOptions setExpectedVoters(int expectedVoters) {
     this.expectedVoters = (int) atLeast(0, "expectedVoters", expectedVoters);

@@ -1,7 +1,6 @@
 package io.holdfast.host;
 
 import io.holdfast.host.cluster.ClusterDirectory;
-import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.KnownTypes;
 import io.holdfast.host.objects.StandIns;
@@ -89,16 +88,5 @@ final class HostStart {
     log.warn("this host shares nothing with the other nodes of its Vert.x cluster, because it has a journal of its "
         + "own: each node has its own locks and objects. To share them, deploy HostVerticle.voter(data, voters) on "
         + "each node (see docs/verticles.md)");
-  }
-
-  /** A program that has not asked for memory may expect to share its objects with the voters. */
-  static void warnIfApartFromVoters(Vertx vertx, HostOptions options, Directory directory) {
-    if (!options.isCallsOnly() && !options.hasChosenJournal() && directory instanceof ClusterDirectory cluster
-        && cluster.spreadsObjects()) {
-      GuestNetwork.findVoters(vertx).onSuccess(found -> log.warn("this host shares nothing with the voters on its "
-          + "event bus: it has its own locks and objects, in memory. To join them, wait for "
-          + "SharedObjects.connect(vertx) before you deploy a SharedVerticle or call Host.start. To stay apart without "
-          + "this warning, set inMemory, or HostOptions.setJournal(new MemoryJournal())"));
-    }
   }
 }

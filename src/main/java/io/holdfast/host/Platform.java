@@ -15,6 +15,7 @@ import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.Journal;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.spi.cluster.ClusterManager;
 import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -55,6 +56,12 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     return real(clock, hasLinks ? Optional.of(withLinks(internal, journal))
         : hasHazelcast ? onEventBus(internal, clock, isDurable)
         : vertx.isClustered() ? withOtherManager(internal, clock, isDurable) : Optional.empty());
+  }
+
+  /** Whether the program has made this clustered instance itself, so that no setting says which cluster is meant. */
+  static boolean isPlainCluster(Vertx vertx) {
+    ClusterManager manager = ((VertxInternal) vertx).clusterManager();
+    return vertx.isClustered() && !(isHazelcast(manager.getClass()) && manager instanceof HazelcastMember);
   }
 
   /** Compares names, because Hazelcast is optional, and its classes may be missing. */

@@ -43,7 +43,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>A {@link #durable} object and a {@link #singleton} are active on one node, and another takes over. They can be
  * deployed before the host, and start none. The object of {@link #ofPlain} and {@link #of} lives in the memory of its
  * node, and ends when it is undeployed. If the Vert.x instance has no {@link Host}, these two start one with the
- * default options.
+ * default options. On a clustered Vert.x, that host waits until another one leads the cluster.
  *
  * <p>Its code has the id, config, class loader and worker pool of the deployment, and its timers end with the instance.
  * The methods of a plain class follow the threading model. A declared type never blocks, and stays on an event loop.

@@ -88,14 +88,26 @@ public final class VertxHost implements Shareable {
 
   /** Starts the host. For a verticle, and after clients, it may find one instead, and completes on their context. */
   Future<Host> start(HostOptions options, Supplier<Future<Host>> start) {
-    ContextInternal caller = isAwaited() || ofClients().isPresent() ? (ContextInternal) vertx.getOrCreateContext()
-        : currentVerticle();
+    boolean joinsFirst = mustJoinFirst(options);
+    ContextInternal caller = joinsFirst || isAwaited() || ofClients().isPresent()
+        ? (ContextInternal) vertx.getOrCreateContext() : currentVerticle();
     if (caller == null) {
       return start.get();
     }
     Promise<Host> started = caller.promise();
-    inTurn(() -> findOrStart(options, start)).onComplete(started);
+    Future<?> joined = joinsFirst ? await().serving() : Future.succeededFuture();
+    joined.compose(cluster -> inTurn(() -> findOrStart(options, start))).onComplete(started);
     return started.future();
+  }
+
+  /**
+   * A host that has not chosen memory must not begin a cluster, because voters may be there or come later, and each
+   * lock would then have two holders. So it finds its leader as a client does, and only then takes objects.
+   */
+  private boolean mustJoinFirst(HostOptions options) {
+    return !options.hasChosenJournal() && options.getData() == null && !options.isCallsOnly()
+        && options.getExpectedVoters() == 0 && Platform.isPlainCluster(vertx)
+        && !((VertxInternal) vertx).closeFuture().isClosed() && (host().isEmpty() || isAwaited());
   }
 
   private Future<Host> findOrStart(HostOptions options, Supplier<Future<Host>> start) {

@@ -1,7 +1,6 @@
 package io.holdfast.server;
 
 import io.holdfast.host.network.BusDiscovery;
-import io.holdfast.host.network.GuestNetwork;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -60,14 +59,13 @@ final class SecretExchange {
     MessageConsumer<?> own = bus.<String>consumer(addressOf(node()), question -> answer.apply(question.body())
         .onSuccess(standing -> question.reply(standing.toJson()))
         .onFailure(stopped -> question.fail(0, "this host is not starting")));
-    MessageConsumer<?> forCallers = GuestNetwork.announceVoter(context.owner());
-    consumers = List.of(own, forCallers);
+    consumers = List.of(own);
     return own.completion().compose(registered -> {
       if (isClosed) {
         return Future.succeededFuture();
       }
       MessageConsumer<?> listed = bus.consumer(roll(), nothing -> { });
-      consumers = List.of(listed, own, forCallers);
+      consumers = List.of(listed, own);
       return listed.completion();
     });
   }

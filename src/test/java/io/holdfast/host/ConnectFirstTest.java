@@ -71,7 +71,7 @@ class ConnectFirstTest {
         "bridge", "off", "python", "off", "http", JsonObject.of("address", "off"));
     return switch (how) {
       case SHARED_VERTICLE -> share(vertx, "first");
-      case HOST_START -> Host.start(vertx, new HostOptions());
+      case HOST_START -> Host.start(vertx, new HostOptions().setJournal(new MemoryJournal()));
       case HOST_VERTICLE -> deploy(vertx, config.put("inMemory", true));
       case DURABLE_HOST_VERTICLE -> deploy(vertx, config.put("cluster", JsonObject.of("expect", 1,
           "address", ClusterOfHosts.freeAddress(),
@@ -89,7 +89,7 @@ class ConnectFirstTest {
 
   /** The other node connects too, or each start would wait for it to say whether it runs Holdfast. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SHARED_VERTICLE")
   void aHostStartsWhileAVerticleConnects(Start how) throws IOException {
     SharedObjects.connect(there);
     Future<?> caller = here.deployVerticle(context -> SharedObjects.connect(here)
@@ -123,7 +123,8 @@ class ConnectFirstTest {
 
     assertThatThrownBy(() -> await(deploy(here, JsonObject.of("nonsense", 1)), "a wrong config"))
         .hasStackTraceContaining("nonsense");
-    await(start(Start.SHARED_VERTICLE, here), "the host");
+    Future<?> shared = start(Start.SHARED_VERTICLE, here);
+    await(Future.all(shared, start(Start.HOST_VERTICLE, here)), "the host, and the object that waits for it");
     assertThat(await(Future.all(taken), "the jobs").list()).containsExactly(0, 1, 2);
   }
 

@@ -45,6 +45,10 @@ class OtherManagerTest {
   private final LocalManagers cluster = new LocalManagers();
   private final AtomicBoolean isCut = new AtomicBoolean();
 
+  private static HostOptions inMemory() {
+    return new HostOptions().setJournal(new MemoryJournal());
+  }
+
   private static SharedObjects client(Vertx vertx) {
     return await(SharedObjects.connect(vertx));
   }
@@ -61,9 +65,9 @@ class OtherManagerTest {
   @CsvSource({"a, b", "b, a"})
   void twoHostsShareTheirObjectsAndOutliveEachOther(String firstId, String secondId) {
     Vertx first = cluster.join(firstId);
-    await(Host.start(first, new HostOptions()));
+    await(Host.start(first, inMemory()));
     Vertx second = cluster.join(secondId);
-    await(Host.start(second, new HostOptions()));
+    await(Host.start(second, inMemory()));
     SharedObjects there = client(second);
     Future<Boolean> own = there.lock("of-second").acquire();
     assertThat(await(own)).isTrue();
@@ -79,21 +83,19 @@ class OtherManagerTest {
   void hostsThatStartTogetherAgreeOnOneLeader() {
     Vertx first = cluster.join("a");
     Vertx second = cluster.join("b");
-    await(Future.all(Host.start(first, new HostOptions()), Host.start(second, new HostOptions())));
+    await(Future.all(Host.start(first, inMemory()), Host.start(second, inMemory())));
     assertThat(takes(client(second), "lock")).isTrue();
     assertThat(takes(client(first), "lock")).isFalse();
   }
 
-  /** Such programs have worked without a host since before their nodes shared anything. */
   @Test
-  void programsThatOnlyConnectShareObjectsAndMakeWayForHosts() {
-    assertThat(takes(client(cluster.join("b")), "lock")).isTrue();
-    assertThat(takes(client(cluster.join("a")), "lock")).isFalse();
-
+  void programsThatOnlyConnectWaitForAHostAndShareItsObjects() {
+    Future<Boolean> early = client(cluster.join("b")).lock("lock").acquire(Wait.none());
     Vertx withHost = cluster.join("c");
-    await(Host.start(withHost, new HostOptions()));
-    until("the next leader", () -> leads(withHost));
-    assertThat(takes(client(withHost), "lock")).isFalse();
+    await(Host.start(withHost, inMemory()));
+    assertThat(await(early)).isTrue();
+    assertThat(leads(withHost)).isTrue();
+    assertThat(takes(client(cluster.join("a")), "lock")).isFalse();
   }
 
   @Test
@@ -162,7 +164,7 @@ class OtherManagerTest {
     Transport cuttable = (Transport) Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[] {Transport.class}, (proxy, method, given) -> method.getName().equals("send") && isCut.get()
             ? Future.succeededFuture() : method.invoke(network.transport(), given));
-    return await(Host.start(vertx, new HostOptions(), starting -> { }, new Platform(real.clock(), real.random(),
+    return await(Host.start(vertx, inMemory(), starting -> { }, new Platform(real.clock(), real.random(),
         real.usedHeap(), Optional.of(new Platform.Network(network.nodeId(), network.members(), cuttable)))));
   }
 }

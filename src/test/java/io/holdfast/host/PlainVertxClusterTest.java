@@ -1,6 +1,5 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.ConnectFirstTest.share;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +35,12 @@ import org.junit.jupiter.api.io.TempDir;
 class PlainVertxClusterTest {
   @Closing
   private final PlainNodes nodes = new PlainNodes();
+
+  private static Future<String> share(Vertx vertx, String name) {
+    return Host.of(vertx).map(Future::succeededFuture)
+        .orElseGet(() -> Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())))
+        .compose(host -> ConnectFirstTest.share(vertx, name));
+  }
 
   private static Object request(Vertx vertx, String object, String operation, Object... arguments) {
     return await(vertx.eventBus().<JsonObject>request("holdfast.object." + object, new JsonObject().put("op", operation)
@@ -92,7 +97,7 @@ class PlainVertxClusterTest {
       Vertx oldest = nodes.add();
       Future<SharedObjects> client = SharedObjects.connect(oldest);
       until("a warning", () -> !log.events().isEmpty());
-      assertThat(log.messages().get(0)).contains("waits for a host that leads", "call Host.start");
+      assertThat(log.messages().get(0)).contains("waits for a host that leads", "inMemory");
 
       Vertx leader = nodes.add();
       await(leader.deployVerticle(Actors.of(Shop.StockActor.class))
@@ -113,7 +118,7 @@ class PlainVertxClusterTest {
     try (LocalCluster cluster = new LocalCluster()) {
       Vertx program = cluster.vertx();
       Future<SharedObjects> connecting = SharedObjects.connect(program);
-      Future<?> shared = share(program, "bob");
+      Future<?> shared = ConnectFirstTest.share(program, "bob");
       cluster.voter(new HostOptions().setExpectedVoters(1));
       await(shared, "the verticle");
       assertThat(await(await(connecting, "the client").counter("hits").add(1), "a call")).isEqualTo(1);

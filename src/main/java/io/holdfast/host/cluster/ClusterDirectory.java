@@ -268,7 +268,7 @@ public final class ClusterDirectory implements Directory {
           .orElse("It waits until it has " + (layout().isDivided() ? "its partitions." : "all objects."));
     }
     return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
-        ? "Deploy a SharedVerticle or a HostVerticle, or call Host.start, on any node. " + ONLY_NEW_VOTERS
+        ? "Deploy HostVerticle.voter on any node, or a HostVerticle with the setting inMemory. " + ONLY_NEW_VOTERS
         : "Start one with 'holdfast serve --cluster', with the same secret and addresses.");
   }
 

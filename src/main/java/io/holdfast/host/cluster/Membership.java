@@ -44,11 +44,6 @@ public interface Membership {
   default void seekVoters(boolean isWanted) {
   }
 
-  /** Succeeds if a voter is on the event bus of a node without a secret, even one that is still starting. */
-  default Future<?> findVoters() {
-    return Future.failedFuture("this node cannot be a guest");
-  }
-
   /** Whether the node was started as a host of a cluster without a log. */
   default boolean isWithoutLog(String node) {
     return false;
@@ -56,11 +51,6 @@ public interface Membership {
 
   /** Whether the program of each node has made its Vert.x itself, and so none has a secret. */
   default boolean areAllPlain() {
-    return false;
-  }
-
-  /** Whether a node that only calls keeps the sessions and objects while the cluster has no other host. */
-  default boolean letsCallersLead() {
     return false;
   }
 

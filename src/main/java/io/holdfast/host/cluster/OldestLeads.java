@@ -4,7 +4,6 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.cluster.Peer.HostPhase;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.write.ReplicatedLog.Term;
-import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -28,7 +27,6 @@ final class OldestLeads {
   private final Membership members;
   private final Peers peers;
   private Term term; // null unless this host leads
-  private Future<?> search; // for voters, before this node leads; null if none has begun since its latest term
   private boolean hasResigned;
   private boolean hasFollowedHost; // one without a log
   private boolean mayMissClaim; // it only called at first, so its leader's last greeting may be older than the term
@@ -41,9 +39,9 @@ final class OldestLeads {
     mayMissClaim = options.isCallsOnly();
   }
 
-  /** Whether this host takes part. A program's host does, unless it finds others to follow. On any thread. */
+  /** Whether this host takes part. One that only calls never does, nor one that has found voters. On any thread. */
   boolean applies() {
-    return (!options.isCallsOnly() || members.letsCallersLead()) && (members.isWithoutLog(nodeId)
+    return !options.isCallsOnly() && (members.isWithoutLog(nodeId)
         || options.getExpectedVoters() == 0 && members.areAllPlain() && !peers.haveMetVoter());
   }
 
@@ -56,17 +54,13 @@ final class OldestLeads {
     hasFollowedHost |= peers.claimants().stream().anyMatch(peers.those(Peer::objects)::contains);
     members.seekVoters(seeksVoters());
     boolean shouldLead = !hasResigned && applies() && isOldest();
-    if (shouldLead && term == null && peers.haveMet() && !mayVotersCome()) {
-      search = null;
+    if (shouldLead && term == null && peers.haveMet()) {
       term = new Term(0, List.of());
       replica.own();
     } else if (!shouldLead && term != null) { // two halves have met, or a host with a log has come
-      if (!options.isCallsOnly() && !hasResigned) {
+      if (!hasResigned) {
         log.warn("another host leads this cluster from now on; the actors that lived in the memory of this one are "
             + "lost");
-      } else if (peers.isGuest()) {
-        log.warn("this node has led a cluster in memory, because it started before the voters, and follows them from "
-            + "now on. The objects that it has made so far are not durable, and may be lost; start the voters first");
       }
       term.end();
       term = null;
@@ -76,23 +70,12 @@ final class OldestLeads {
   }
 
   /**
-   * A node that only calls follows the voters of its Vert.x cluster. A host that a program has started may run actors
-   * in its memory, so it leads a cluster of its own beside them, and the nodes that find it leading stay with it,
-   * also while its successor is chosen.
+   * A node that only calls follows the voters of its Vert.x cluster. A host that has chosen memory leads a cluster of
+   * its own beside them, and the nodes that find it leading stay with it, also while its successor is chosen.
    */
   private boolean seeksVoters() {
     return peers.haveMetVoter()
         || options.isCallsOnly() && !hasFollowedHost && peers.haveAskedAround() && peers.claimants().isEmpty();
-  }
-
-  /** A caller that led beside voters that are starting would keep objects in its memory that they should store. */
-  private boolean mayVotersCome() {
-    if (!seeksVoters() || members.nodes().size() == 1) {
-      return false;
-    } else if (search == null || search.succeeded()) {
-      search = members.findVoters();
-    }
-    return !search.failed();
   }
 
   /** This host stops, and never leads again. */
@@ -112,18 +95,13 @@ final class OldestLeads {
     List<String> claimants = peers.claimants();
     List<String> hosts = peers.those(said -> said.objects() && said.phase() != HostPhase.LEAVING);
     List<String> older = members.nodes().stream().takeWhile(node -> !node.equals(nodeId))
-        .filter((options.isCallsOnly() ? peers.others() : hosts)::contains).toList();
+        .filter(hosts::contains).toList();
     if (members.isWithoutLog(nodeId)) {
       return mayLead(claimants.stream().filter(members::isWithoutLog).toList(),
           older.stream().filter(members::isWithoutLog).toList());
     }
-    if (!options.isCallsOnly()) {
-      mayMissClaim &= term == null && claimants.isEmpty() && !peers.self().owner().isEmpty();
-    }
-    if (options.isCallsOnly() ? !hosts.isEmpty() : mayMissClaim) { // a caller makes way, because hosts have the classes
-      return false;
-    }
-    return mayLead(claimants, older);
+    mayMissClaim &= term == null && claimants.isEmpty() && !peers.self().owner().isEmpty();
+    return !mayMissClaim && mayLead(claimants, older);
   }
 
   /** An old member may start its host late. The leader stays then, because it has the actors. */

@@ -8,7 +8,6 @@ import io.holdfast.host.link.Transport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,20 +39,6 @@ public final class GuestNetwork implements Transport {
         new NodeTraits(Map.of()));
     links = new BusLinks(vertx, core, core, own, null, ClusterNetwork.MOST_BYTES,
         new BusLinks.NodeEvents(() -> changed.run(), (node, message) -> receiver.accept(node, message)));
-  }
-
-  /** Succeeds if a host of a cluster with a secret is on the event bus. */
-  public static Future<?> findVoters(Vertx vertx) {
-    return vertx.eventBus().request(BusLinks.HOSTS, null);
-  }
-
-  /** Lets {@link #findVoters} find a voter that has no host yet, until the consumer is unregistered. */
-  public static MessageConsumer<?> announceVoter(Vertx vertx) {
-    return vertx.eventBus().consumer(BusLinks.HOSTS, question -> {
-      if (question.replyAddress() != null) {
-        question.reply(null);
-      }
-    });
   }
 
   public Membership members() {
@@ -102,11 +87,6 @@ public final class GuestNetwork implements Transport {
     }
 
     @Override
-    public Future<?> findVoters() {
-      return GuestNetwork.findVoters(vertx);
-    }
-
-    @Override
     public String ownAddress() {
       return members.ownAddress();
     }
@@ -119,11 +99,6 @@ public final class GuestNetwork implements Transport {
     @Override
     public boolean areAllPlain() {
       return members.areAllPlain();
-    }
-
-    @Override
-    public boolean letsCallersLead() {
-      return members.letsCallersLead();
     }
 
     @Override

@@ -57,11 +57,6 @@ public final class ManagerMembers implements Membership {
   }
 
   @Override
-  public boolean letsCallersLead() {
-    return true;
-  }
-
-  @Override
   public Future<Void> listen(Runnable changed) {
     return read(changed).onSuccess(first -> pollLater(changed));
   }

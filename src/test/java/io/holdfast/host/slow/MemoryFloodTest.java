@@ -6,6 +6,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.PlainNodes;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.StartsCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,8 +17,8 @@ class MemoryFloodTest extends Floods {
 
   @BeforeAll
   void start() {
-    host = await(Host.start(cluster.add(ONE_LOOP), new HostOptions()));
-    Host second = await(Host.start(cluster.add(ONE_LOOP), new HostOptions()));
+    host = await(Host.start(cluster.add(ONE_LOOP), new HostOptions().setJournal(new MemoryJournal())));
+    Host second = await(Host.start(cluster.add(ONE_LOOP), new HostOptions().setJournal(new MemoryJournal())));
     caller = await(SharedObjects.connect(second.vertx()));
   }
 
