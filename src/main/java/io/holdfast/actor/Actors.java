@@ -179,8 +179,7 @@ public final class Actors implements Deployable {
 
   @Override
   public Future<?> undeploy(Context context) {
-    ActorClasses.of(context.owner()).remove(context);
     StorageNeeds.of(context.owner()).remove(context);
-    return Future.succeededFuture();
+    return ActorClasses.of(context.owner()).remove(context);
   }
 }

@@ -183,6 +183,7 @@ final class HostParts implements LocalParts {
         () -> pauses.current().names().size());
     extension = Extension.INSTALLED.join(new Extension.Surroundings(vertx, objects, directory, clock, pauses,
         this::router));
+    windDown.include(extension);
   }
 
   /** What turns a log into objects and sessions, and back into a snapshot. */

@@ -14,6 +14,7 @@ import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ContextReplies;
 import io.holdfast.object.loop.HandoffBatch;
+import io.holdfast.object.loop.ObjectWorkers;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.loop.Time;
 import io.holdfast.object.monitor.CallMeter;
@@ -161,7 +162,8 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     ContextBuilder builder = ((VertxInternal) vertx).contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
         .withCloseFuture(resources);
     if (runtime.isOfPlainClass()) {
-      builder.withWorkerPool(CallbackOrder.startingAfterCaller(((VertxInternal) vertx).workerPool()));
+      builder.withWorkerPool(CallbackOrder.startingAfterCaller(
+          ObjectWorkers.of(vertx, ((VertxInternal) vertx).workerPool(), runtime::name)));
     }
     context = deployment != null ? deployment.turns : (place == null ? builder : builder.withEventLoop(place)).build();
     code = deployment != null && runtime.isOfPlainClass() ? deployment.methods : context;
