@@ -46,7 +46,8 @@ public final class RecipeDeployment {
     VertxHost slot = VertxHost.of(context.owner());
     Function<Boolean, Map<String, Object>> beans = slot.recipes().beans();
     Recipe recipe = given.withBeans(() -> beans.apply(given.isPerKey()));
-    Future<Void> deployed = recipe.isPerKey() ? OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context))
+    Future<Void> deployed = recipe.isPerKey()
+        ? tryFactory(recipe).compose(tried -> OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context)))
         : OwnThreads.HOST.run(context, () -> admit(recipe, context))
             .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context)));
     return deployed.andThen(outcome -> {
@@ -65,9 +66,18 @@ public final class RecipeDeployment {
     });
   }
 
+  /** On the deployment's own context, because it runs the factory. */
+  private static Future<Void> tryFactory(Recipe recipe) {
+    return Future.future(done -> {
+      recipe.requireStorableKeys();
+      done.complete();
+    });
+  }
+
   /** Checks the class, and that the host can keep its state. Blocks. */
   private static ObjectType admit(Recipe recipe, ContextInternal context) {
     ObjectType type = read(recipe, context.isEventLoopContext());
+    recipe.requireDeclarations();
     if (recipe.hasState()) {
       StorageNeeds.of(context.owner()).add(context, recipe.name());
     }

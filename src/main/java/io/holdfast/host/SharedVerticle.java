@@ -201,7 +201,7 @@ public final class SharedVerticle implements Deployable {
   }
 
   private SharedVerticle declaring(Declaration declaration, String[] fields) {
-    Recipe own = recipe().filter(Recipe::storesFields).orElseThrow(() -> new IllegalStateException(declaration.method()
+    Recipe own = recipe().filter(Recipe::hasState).orElseThrow(() -> new IllegalStateException(declaration.method()
         + "() is for durable objects, because no others store their fields; leave it out"));
     return new SharedVerticle(rules, own.withFields(own.fields().with(declaration, fields)));
   }
