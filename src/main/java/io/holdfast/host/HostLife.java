@@ -107,7 +107,7 @@ final class HostLife {
   /** A node without a journal in a cluster of voters loses nothing, because the voters store the objects. */
   private void refuseUnchosenMemory(HostOptions wanted) {
     StorageNeeds.of(vertx).attach(() -> !isStopped && !wanted.hasChosenJournal() && !wanted.isCallsOnly()
-        && (directory.isAlone() || directory.spreadsObjects()));
+        && (!(directory instanceof ClusterDirectory cluster) || cluster.hasNoLog()));
   }
 
   void sayIfItWaits(Runnable withoutHosts) {

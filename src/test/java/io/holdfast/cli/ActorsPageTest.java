@@ -94,6 +94,7 @@ class ActorsPageTest {
           Vertx vertx = Vertx.vertx();
           try {
             vertx.deployVerticle(actors).await();
+            Host.start(vertx, new HostOptions().setJournal(new io.holdfast.journal.MemoryJournal())).await();
             assertEquals(5, SharedObjects.connect(vertx).await().actor(Till.class, "1").sell("tea").await());
           } finally {
             vertx.close().await();

@@ -5,12 +5,16 @@ import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.NotebookActor;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.StateForm;
 import io.holdfast.object.ObjectType;
 import io.holdfast.server.HostVerticle;
@@ -20,8 +24,11 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -85,6 +92,20 @@ class DeployedInMemoryTest {
     assertThat(call("hits", "increment_and_get")).isEqualTo(Value.of(1));
     await(vertx.undeploy(host));
     await(serve("Unnamed()" + ATOMIC, false));
+  }
+
+  /** The only kind of {@code serve} that has no journal without {@code --in-memory}. */
+  @Test
+  @StartsCluster
+  void serveWithAHazelcastFileRefusesActors() throws IOException {
+    String own = ClusterOfHosts.freeAddress();
+    Files.writeString(data.resolve("own.xml"), Files.readString(Path.of("cluster.xml"))
+        .replaceAll("<port .*</port>", "<port auto-increment=\"false\">" + own.split(":")[1] + "</port>")
+        .replaceAll("<member>.*</member>", "<member>" + own + "</member>"));
+    CommandRun.Ended ended = CommandRun.run(data, Map.of(), "serve", "--cluster", "own.xml", "--bridge", "off",
+        "--python", "off", "--http", "off", "--actors", NotebookActor.class.getName());
+    assertThat(ended.code()).as("%s", ended).isNotZero();
+    assertThat(ended.err()).anyMatch(line -> line.contains("'notebook' cannot be stored") && line.contains("inMemory"));
   }
 
   @Test

@@ -47,7 +47,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Durable objects and singletons on one host. {@code StandingScriptsTest} has them on voters. */
 class DurableObjectTest {
-  private static final SharedVerticle BOB = SharedVerticle.durable("bob", Employee.class, Employee::new);
+  private static final SharedVerticle BOB = SharedVerticle.durable("bob", Employee.class, Employee::new)
+      .without("calls");
 
   @TempDir
   private Path data;
@@ -130,7 +131,7 @@ class DurableObjectTest {
         throw new IllegalStateException("no database");
       }
       return new Employee();
-    }));
+    }).without("calls"));
     restart();
     for (int i = 0; i < 200; i++) { // some meet the object while the attempt before drops it
       assertThat(failureOf(RecipeDeployment.confirm(vertx))).hasMessageContaining("no database");
@@ -171,13 +172,13 @@ class DurableObjectTest {
   void theDeploymentChoosesMethodsAndFields() {
     restart();
     try (LogLines log = new LogLines(StandingInstance.class).withInfo().quiet()) {
-      deploy(SharedVerticle.durable("bob", Employee.class, Employee::new, "raise", "calls").without("salary"));
+      deploy(SharedVerticle.durable("bob", Employee.class, Employee::new, "raise", "calls")
+          .without("calls", "salary"));
       call("raise", 1);
       restart();
       assertThat(call("raise", 1)).isEqualTo(Value.of(1001));
       assertThat(log.messages()).satisfiesExactly(line -> assertThat(line)
-          .isEqualTo("'bob' does not store these fields, which come from its factory: calls, salary"),
-          line -> assertThat(line).startsWith("'bob': its field calls ").contains("afterRestore"));
+          .isEqualTo("'bob' does not store these fields, which come from its factory: calls, salary"));
     }
     assertThat(failureOf(objects.call("bob", "badge"))).isInstanceOf(NoSuchOperation.class);
     assertThat(await(objects.describe("bob")).entries()).containsAllEntriesOf(DictValue.of("deployed_as", "durable",
@@ -211,18 +212,14 @@ class DurableObjectTest {
   }
 
   @Test
-  void aWarningAboutAClassInTheStateIsLoggedOnceAndDescribed() {
+  void aStaticFieldOfAClassInTheStateIsRefusedAtItsFirstUseUnlessItIsDeclared() {
     restart();
-    try (LogLines log = new LogLines(StandingInstance.class).quiet()) {
-      deploy(SharedVerticle.durable("bob", Desk.class, Desk::new));
-      assertThat(log.messages()).isEmpty();
-      call("open");
-      assertThat(log.messages()).singleElement().asString().contains("'bob': the static field Ticket.nextId can");
-      restart();
-      call("open");
-      assertThat(log.messages()).hasSize(1);
-    }
-    assertThat(await(objects.describe("bob")).get("warnings").toString()).contains("Ticket.nextId");
+    SharedVerticle desk = SharedVerticle.durable("bob", Desk.class, Desk::new);
+    String id = deploy(desk);
+    assertThat(failureOf(objects.call("bob", "open"))).hasMessageContaining("without(\"Ticket.nextId\")");
+    await(vertx.undeploy(id));
+    deploy(desk.without("Ticket.nextId"));
+    call("open");
   }
 
   @ParameterizedTest
@@ -359,7 +356,8 @@ class DurableObjectTest {
   void theThreadingModelDecidesAndCallsNeverOverlap(ThreadingModel model) {
     restart();
     try (LogLines log = new LogLines(SharedVerticle.class).quiet()) {
-      await(vertx.deployVerticle(SharedVerticle.durable("bob", Waiter.class, () -> new Waiter(vertx)),
+      await(vertx.deployVerticle(SharedVerticle.durable("bob", Waiter.class, () -> new Waiter(vertx))
+          .without("inside", "madeOn"),
           new DeploymentOptions().setThreadingModel(model).setConfig(JsonObject.of("a", 1))));
       assertThat(log.messages()).hasSize(model == ThreadingModel.WORKER ? 0 : 1);
     }

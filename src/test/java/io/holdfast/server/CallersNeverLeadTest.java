@@ -1,6 +1,7 @@
 package io.holdfast.server;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
@@ -18,6 +20,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,16 @@ class CallersNeverLeadTest {
     assertThat(await(Future.all(calls)).<Long>list()).containsExactlyInAnyOrder(1L, 2L, 3L);
     assertThat(((DictValue) await(atVoter.call("hits", "describe"))).get("durability")).isEqualTo(Value.of("journal"));
     assertThat(await(atVoter.call("meter", "get"))).isEqualTo(Value.of(7));
+  }
+
+  @Test
+  void inAClusterInMemoryEachNodeWithDurableObjectsMustChooseMemoryItself() {
+    await(Host.start(cluster.join("a"), new HostOptions().setJournal(new MemoryJournal())));
+    Vertx other = cluster.join("b");
+    await(other.deployVerticle(SharedVerticle.durable("names", ArrayList.class, ArrayList::new, "size")));
+    assertThat(failureOf(Host.start(other, new HostOptions()))).hasMessageContainingAll("'names'", "inMemory");
+    await(Host.start(other, new HostOptions().setJournal(new MemoryJournal())));
+    assertThat(await(await(SharedObjects.connect(other)).call("names", "size"))).isEqualTo(Value.of(0));
   }
 
   @Test

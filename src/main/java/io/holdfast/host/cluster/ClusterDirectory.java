@@ -564,6 +564,11 @@ public final class ClusterDirectory implements Directory {
     return oldest != null && oldest.applies();
   }
 
+  /** As {@link #spreadsObjects}, but also at a node that only calls. */
+  public boolean hasNoLog() {
+    return oldest != null && oldest.hasNoLog();
+  }
+
   // ---------------------------------------------------------------- other nodes
 
   @Override

@@ -41,8 +41,13 @@ final class OldestLeads {
 
   /** Whether this host takes part. One that only calls never does, nor one that has found voters. On any thread. */
   boolean applies() {
-    return !options.isCallsOnly() && (members.isWithoutLog(nodeId)
-        || options.getExpectedVoters() == 0 && members.areAllPlain() && !peers.haveMetVoter());
+    return !options.isCallsOnly() && hasNoLog();
+  }
+
+  /** Whether the cluster has no voters, as far as this node knows. On any thread. */
+  boolean hasNoLog() {
+    return members.isWithoutLog(nodeId)
+        || options.getExpectedVoters() == 0 && members.areAllPlain() && !peers.haveMetVoter();
   }
 
   Optional<Term> ownTerm() {
