@@ -253,8 +253,8 @@ public final class HostedActors implements OnDemandObjects {
   }
 
   @Override
-  public Map<Integer, ActorTable> tablesWithCode() {
-    return classes.models().isEmpty() ? Map.of() : tables;
+  public Map<Integer, ActorTable> tablesByPartition() {
+    return tables;
   }
 
   @Override

@@ -75,8 +75,8 @@ public interface OnDemandObjects {
   /** Empty unless this host leads that partition. */
   Optional<? extends ServedTable> tableOf(int partition);
 
-  /** The tables of the partitions that this host leads, by partition. Empty while it has no class. */
-  default Map<Integer, ? extends ServedTable> tablesWithCode() {
+  /** The tables of the partitions that this host leads. */
+  default Map<Integer, ? extends ServedTable> tablesByPartition() {
     return Map.of();
   }
 

@@ -151,13 +151,13 @@ public final class WindDown {
   }
 
   private List<ServedTable> tablesOf(IntPredicate partitions) {
-    return extension.tablesWithCode().entrySet().stream().filter(each -> partitions.test(each.getKey()))
+    return extension.tablesByPartition().entrySet().stream().filter(each -> partitions.test(each.getKey()))
         .<ServedTable>map(Map.Entry::getValue).toList();
   }
 
   private boolean hasMembers(IntPredicate partitions) {
-    return !objectsOf(partitions).isEmpty()
-        || objects.services().journal().durable() && !tablesOf(partitions).isEmpty();
+    return !objectsOf(partitions).isEmpty() || objects.services().journal().durable()
+        && !extension.classes().models().isEmpty() && !tablesOf(partitions).isEmpty();
   }
 
   private static <T> Future<T> ask(ObjectVerticle object, Supplier<Future<T>> question) {
