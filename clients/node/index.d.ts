@@ -356,6 +356,9 @@ export type Change =
   /** The facts that give the state after the change of that number; null if they are too large. */
   | { number: number; state: { fact: string; parts: any }[] | null; incarnation?: number };
 
+/** The name of the actor with this key, as in the call of a schedule. It escapes some characters of the key. */
+export function actorName(type: string, key: string | number | bigint | Literal): string;
+
 /** Whether two proxies or references mean the same object. Throws a TypeError for a proxy that was not used yet. */
 export function sameObject(one: SharedObject | Reference, other: SharedObject | Reference): boolean;
 

@@ -271,8 +271,8 @@ def error(name: str) -> Sequence[str]:
 
 def blocks() -> Iterator[str]:
     exported = [getattr(holdfast, name)
-                for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "Throttled", "internal", "log_filter",
-                             "reads", "register_conversion", "returned", "search", "task"]]
+                for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "Throttled", "actor_name", "internal",
+                             "log_filter", "reads", "register_conversion", "returned", "search", "task"]]
     yield PAGE.read_text(encoding="utf-8").partition(MARK)[0] + MARK
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter

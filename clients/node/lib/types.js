@@ -184,6 +184,10 @@ class HostedObject extends SharedObject {
     return this[CALL](methodOfClass('expire_after'), [ttlMs, idle]);
   }
 
+  neverExpire() {
+    return this[CALL](methodOfClass('never_expire'), []);
+  }
+
   with(...given) {
     return typeof given[0] === 'string' || typeof given[0] === 'number' ? this[CALL](methodOfClass('with'), given)
       : super.with(given[0]);

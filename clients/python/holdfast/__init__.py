@@ -8,6 +8,7 @@
 """
 from typing import TYPE_CHECKING, Any
 
+from .actor_names import actor_name as actor_name
 from .actor_proxies import returned as returned
 from .calls import Answer, Fact, State, Successor, batch, guarded, idempotent, watch, within
 from .dict_changes import DictChange as DictChange, DictListening as DictListening

@@ -35,6 +35,11 @@ def actor_at(type: Any, key: Key) -> Reference:
     return Reference(type, type + "/" + _ESCAPED.sub(_in_bytes, text), 0)
 
 
+def actor_name(type: Any, key: Key) -> str:
+    """The name of the actor with this key, as in the call of a schedule. It escapes some characters of the key."""
+    return actor_at(type, key).name
+
+
 def is_name(text: Any) -> bool:
     """Whether an object can have this name."""
     return (isinstance(text, str) and 0 < len(text.encode("utf-16-le", "replace")) // 2 <= 255 and text[0] != "~"

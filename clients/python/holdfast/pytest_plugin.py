@@ -42,7 +42,7 @@ def _emptied(manager: Manager) -> bool:
         for each in page["objects"]:
             if each["name"] != WORKERS:
                 with contextlib.suppress(NoSuchObject, ObjectGone):
-                    manager.find(each["name"])._call("drop")  # a Namespace has no methods
+                    manager.find(each["name"])._call("$drop")  # a Namespace has no methods
         after = page["next"]
     return True
 

@@ -189,7 +189,8 @@ class Share:
         if incarnation and self._line.stream is not None:
             with contextlib.suppress(HoldfastError):
                 self._ask("leave", 0, timeout=ASKING_S)
-                self._line.call(prefix_of(self._name), "drop", '"' + INCARNATION + str(incarnation), ASKING_S)
+                tail = '"' + INCARNATION + str(incarnation) + ',"overload":"$host"'  # the class may have a drop
+                self._line.call(prefix_of(self._name), "drop", tail, ASKING_S)
         self._line.close()
 
     def _ask(self, op: str, *args: Any, timeout: Optional[float] = None) -> Any:

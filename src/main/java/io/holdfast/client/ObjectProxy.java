@@ -13,6 +13,7 @@ import io.holdfast.client.call.Takings;
 import io.holdfast.client.future.CallFutures;
 import io.holdfast.client.listener.ListenerFeeds;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
@@ -23,6 +24,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.records.StoredRecords;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
@@ -293,7 +295,12 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
       return new TakingCall(calls, takings, lookUp, wait, arguments, holder, terms,
           takings == Takings.SIGNAL ? new ConditionWait(calls, this, holder, attempts) : attempts).begin();
     }
-    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, passed, terms));
+    Future<?> answer =
+        stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, passed, terms));
+    // A try-with-resources ends only the caller's use of an object that does not share its close().
+    return proxy instanceof AutoCloseable && PlainClass.isClose(operation.method())
+        ? answer.recover(why -> why instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(why))
+        : answer;
   }
 
   /** Null if that depends on the object, which has not been found yet. */

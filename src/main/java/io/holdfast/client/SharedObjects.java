@@ -639,7 +639,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * fail with {@code ObjectGone}.
    */
   public Future<Void> drop(String object) {
-    return call(object, "drop").mapEmpty();
+    return call(object, "drop", Arguments.none().forOverload(CommonNames.OF_HOST)).mapEmpty();
   }
 
   /**
@@ -647,7 +647,8 @@ public final class SharedObjects implements ProxiesWithOptions {
    * the object is made, use the option {@code ttl_ms}, which every type has.
    */
   public Future<Void> expireAfter(String object, Duration ttl) {
-    return call(object, "expire_after", millis(ttl)).mapEmpty();
+    return call(object, "expire_after", Arguments.positional(Value.of(millis(ttl))).forOverload(CommonNames.OF_HOST))
+        .mapEmpty();
   }
 
   /** Removes the expiry of an object. Returns true if one was set. */

@@ -7,6 +7,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.ObjectVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -128,8 +129,8 @@ final class VerticleObjects {
       if (!lives(name, object)) {
         return Future.succeededFuture();
       }
-      PromisedCall drop = new PromisedCall(new CallTarget(name, made.incarnation()), "drop", Arguments.none(),
-          Caller.anonymous());
+      PromisedCall drop = new PromisedCall(new CallTarget(name, made.incarnation()), CommonNames.REMOVAL,
+          Arguments.none(), Caller.anonymous());
       router.call(drop);
       return drop.answer().timeout(LONGEST_DROP_MS, TimeUnit.MILLISECONDS);
     }).onComplete(done -> {

@@ -88,7 +88,7 @@ final class Calls {
     ClassApi api = apis.here(object);
     boolean isStrict = api.schema() != null && api.schema().isStrict(); // else a caller could ask for tags to see more
     boolean isShown = isStrict || (api.schema() != null || object.isEmpty()) && ObjectPaths.isPlain(request);
-    CallData data = new CallData(CallTarget.of(object), operation, arguments,
+    CallData data = new CallData(CallTarget.of(object), operation, CommonNames.inDoubt(operation, arguments),
         isShown ? ShownResults.wantedBy(caller) : caller,
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(header -> allLines(request, header)),
         IdempotencyHeaders.keyOf(request));

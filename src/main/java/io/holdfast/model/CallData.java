@@ -22,8 +22,9 @@ public record CallData(CallTarget target, String operation, Arguments arguments,
     Guard guard, Origin origin, TraceContext trace, IdempotencyKey idempotencyKey) {
 
   public CallData {
-    if (CommonNames.DESCRIPTION.equals(operation)) {
-      operation = CommonNames.DESCRIBE;
+    if (CommonNames.DESCRIPTION.equals(operation) || CommonNames.REMOVAL.equals(operation)
+        || CommonNames.EXPIRY.equals(operation)) {
+      operation = operation.substring(1);
       arguments = arguments.forOverload(CommonNames.OF_HOST);
     }
   }

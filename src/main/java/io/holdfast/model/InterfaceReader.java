@@ -7,6 +7,7 @@ import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.marks.FormerArguments;
 import io.holdfast.model.plain.LazyAnswer;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.model.reference.ReferenceForms;
@@ -29,21 +30,34 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
 
   /** A method that caller and object have both declared. */
   OperationModel declared(Method method, Conversions arguments, Conversions results, boolean isTried) {
-    MethodForm form = formOf(method, () -> MethodForm.of(type, method, arguments,
+    return declared(unreserved(withFuture(method, arguments, results)), arguments, results, isTried);
+  }
+
+  /** Tasks are no objects, so no name is reserved for them. */
+  OperationModel task(Method method, Conversions both) {
+    return declared(withFuture(method, both, both), both, both, true);
+  }
+
+  private MethodForm withFuture(Method method, Conversions arguments, Conversions results) {
+    return formOf(method, () -> MethodForm.of(type, method, arguments,
         returned -> forClient(results.of(MethodForm.awaited(returned)), results)));
+  }
+
+  private OperationModel declared(MethodForm form, Conversions arguments, Conversions results, boolean isTried) {
+    Method method = form.method();
     OperationModel former = method.isAnnotationPresent(FormerArguments.class) ? null
         : Stream.of(method.getDeclaringClass().getMethods())
             .filter(other -> other.getName().equals(method.getName()))
             .filter(other -> other.isAnnotationPresent(FormerArguments.class))
             .findFirst().map(other -> declared(other, arguments, results, isTried)).orElse(null);
     return new OperationModel(typeName, form, handleOf(method), isTried, Strictness.of(type.getRawClass()), former,
-        isCommon(method) ? commonOverload(form) : form.name().equals(CommonNames.CANCEL) ? Arguments.BEST_FIT : null);
+        isCommon(method) ? commonOverload(form) : CommonNames.isShared(form.name()) ? Arguments.BEST_FIT : null);
   }
 
   /** A method with a Future or without a result, of a caller's own view of a plain class. */
   OperationModel ofView(Method method, Conversions arguments, Conversions results) {
-    return ofCaller(formOf(method, () -> ReferenceForms.of(type, method, arguments,
-        returned -> forClient(shapeOf(method).reader(results), results))));
+    return ofCaller(unreserved(formOf(method, () -> ReferenceForms.of(type, method, arguments,
+        returned -> forClient(shapeOf(method).reader(results), results)))));
   }
 
   /** A method of an interface that the plain class implements. */
@@ -59,7 +73,13 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
     }
     Conversions both = new Conversions(Conversions.TypeUse.ANY, isReference);
     MethodForm form = ReferenceForms.of(type, method, both, returned -> forClient(shape.readerInOrder(both), both));
-    return ofCaller(form.named(CommonNames.unreserved(form.name())));
+    return ofCaller(unreserved(form));
+  }
+
+  /** A method that the user has declared never means the operation that every object has under its name. */
+  private static MethodForm unreserved(MethodForm form) {
+    return OperationModel.isOfHoldfast(form.method().getDeclaringClass()) ? form
+        : form.named(CommonNames.unreserved(form.name()));
   }
 
   private Conversion forClient(Conversion result, Conversions source) {
@@ -69,9 +89,10 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
   private OperationModel ofCaller(MethodForm form) {
     Method method = form.method();
     String named = Signatures.parametersOf(method) + shapeOf(method).wish();
+    // Without an overload, these could reach the host's describe, or another close in place of one that is not shared.
+    boolean mustBeExact = CommonNames.isShared(form.name()) || PlainClass.isClose(method);
     return new OperationModel(typeName, form, type,
-        isCommon(method) ? commonOverload(form)
-            : named.isEmpty() && !CommonNames.RESERVED.contains(form.name()) ? null : named);
+        isCommon(method) ? commonOverload(form) : named.isEmpty() && !mustBeExact ? null : named);
   }
 
   /** That interface is in a package above this one. */
@@ -80,7 +101,7 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
   }
 
   private static String commonOverload(MethodForm form) {
-    return form.name().equals(CommonNames.DESCRIBE) ? CommonNames.OF_HOST : null;
+    return CommonNames.hasHostForm(form.name()) ? CommonNames.OF_HOST : null;
   }
 
   private ResultShape shapeOf(Method method) {

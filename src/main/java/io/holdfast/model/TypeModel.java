@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.ChildTypes;
 import io.holdfast.model.plain.MethodList;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -260,7 +262,7 @@ public final class TypeModel {
     InterfaceReader reader = new InterfaceReader(name, TYPES.constructType(declaration));
     Conversions both = new Conversions(Conversions.TypeUse.ANY);
     return new TypeModel(name, declaration, methodsOf(declaration).stream()
-        .map(each -> reader.declared(each, both, both, true)).toList(), MethodList.NONE, false, null)
+        .map(each -> reader.task(each, both)).toList(), MethodList.NONE, false, null)
         .withoutOverloads().withoutInternal();
   }
 
@@ -416,11 +418,14 @@ public final class TypeModel {
   public OperationModel operation(String operation) {
     OperationModel found = find(operation);
     if (found == null) {
-      String leftOut = methods.explain(operation);
+      Optional<String> reserved = CommonNames.reservedMethodOf(operation);
+      String leftOut = methods.explain(reserved.orElse(operation));
       throw HoldfastException.about(name, false,
           new NoSuchOperation(!leftOut.isEmpty() ? name + "." + leftOut : name + " has no operation '"
               + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…")
-              + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation)));
+              + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation)
+              + reserved.map(method -> ". A view's methods mean those of the class; for the '" + method + "' of every "
+                  + "object, use a proxy of ObjectOperations").orElse("")));
     }
     return found;
   }

@@ -5,11 +5,14 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
-import io.holdfast.model.Names;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.batch.JointTurn;
 import io.holdfast.object.reference.ReferenceHost;
 import io.vertx.core.Future;
@@ -34,6 +37,11 @@ public interface ObjectClient {
   /** The type of the object or actor with this name; null if this host does not know it now. */
   TypeModel typeOf(String name);
 
+  /** Whether only an actor can have this name, as far as this host knows now. */
+  default boolean isOfActor(String name) {
+    return false;
+  }
+
   /**
    * Checks a call that is to be made later, as far as that is possible now: its object need not exist yet.
    *
@@ -43,11 +51,13 @@ public interface ObjectClient {
     Arguments arguments = Arguments.of(call.args());
     TypeModel type = typeOf(call.object());
     try {
+      ActorNames.requireCallable(call.object(), isOfActor(call.object()));
       if (type != null && !call.op().equals(JointTurn.OPERATION)) {
-        OperationModel common = type.find(call.op()) == null ? ObjectOperations.MODEL.find(call.op()) : null;
+        CallData asked = new CallData(CallTarget.of(call.object()), call.op(),
+            CommonNames.inDoubt(call.op(), arguments), Caller.anonymous(), Call.NO_DEADLINE, null, null);
+        CommonNames.requireUnmistaken(type, asked);
+        OperationModel common = type.find(call.op()) == null ? ObjectOperations.MODEL.find(asked.operation()) : null;
         (common == null ? type.operation(call.op()) : common).check(arguments);
-      } else if (!Names.isAnonymous(call.object()) && ActorNames.type(call.object()) == null) {
-        Names.requireValid(call.object());
       }
     } catch (BadArguments | NoSuchOperation slip) {
       throw new BadArguments("'call' cannot be made: " + slip.getMessage());

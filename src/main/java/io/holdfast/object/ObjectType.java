@@ -3,6 +3,7 @@ package io.holdfast.object;
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Options;
 import io.holdfast.model.ParameterModel;
@@ -13,6 +14,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.object.instance.DescribedInstance;
+import io.holdfast.object.instance.HookMethods;
 import io.holdfast.object.instance.OpaqueInstance;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.object.instance.Recipe;
@@ -142,7 +144,8 @@ public final class ObjectType {
   @ApiStatus.Internal
   public static ObjectType ofRecipe(String name, Recipe recipe) {
     return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
-        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), recipe.typed())));
+        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), recipe.typed())
+            .withoutHooks(HookMethods.of(recipe))));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {
@@ -178,13 +181,15 @@ public final class ObjectType {
 
   private static void requireNoneOfEveryObject(TypeModel model) {
     for (OperationModel operation : Stream.concat(model.operations().stream(), model.internal().stream()).toList()) {
+      // Only the method of a plain class gets an underscore: callers in other languages use a declared name as it is.
+      String name = operation.method() == null || operation.plain() != null ? operation.name()
+          : Names.snakeCase(operation.method().getName());
       // classes that are older than change_options may have one of their own
-      if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")
-          && !CommonNames.isShared(operation.name())) {
+      if (ObjectOperations.MODEL.find(name) != null && !name.equals("change_options") && !CommonNames.isShared(name)) {
         String method = operation.method() == null ? model.name() + "." + operation.name()
             : model.declaration().getName() + "." + operation.method().getName();
         throw new IllegalArgumentException(method + " cannot be an operation: every object already has one called '"
-            + operation.name() + "'; rename the method, or leave it out of those to expose");
+            + name + "'; rename the method, or leave it out of those to expose");
       }
     }
   }

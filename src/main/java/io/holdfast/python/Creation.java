@@ -2,6 +2,7 @@ package io.holdfast.python;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Iteration;
@@ -82,7 +83,7 @@ final class Creation {
   Future<Referent> after(Referent made, String operation, Value... arguments) {
     String name = made.object().name();
     return setup.objects().call(Caller.anonymous(), name, operation, Arguments.positional(arguments)).map(made)
-        .recover(e -> setup.objects().call(Caller.anonymous(), name, "drop", Arguments.none())
+        .recover(e -> setup.objects().call(Caller.anonymous(), name, CommonNames.REMOVAL, Arguments.none())
             .transform(dropped -> Future.failedFuture(e)));
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.python;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -148,7 +149,7 @@ final class ObjectTable {
     all.remove(referent.ident(), referent);
     return referent.own() instanceof HostedObjects.Hosted hosted ? HostedObjects.forget(objects, hosted)
         : referent.isOwn() ? Future.succeededFuture()
-        : objects.call(Caller.anonymous(), referent.ident(), "drop", Arguments.none());
+        : objects.call(Caller.anonymous(), referent.ident(), CommonNames.REMOVAL, Arguments.none());
   }
 
   // ---------------------------------------------------------------- what clients ask about it

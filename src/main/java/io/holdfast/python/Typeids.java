@@ -148,8 +148,8 @@ final class Typeids {
   }
 
   private Future<Value> remove(String name) {
-    return objects.call(Caller.anonymous(), name, "drop", Arguments.none()).recover(e -> e instanceof NoSuchObject
-        || e instanceof ObjectGone ? Future.succeededFuture() : Future.failedFuture(e));
+    return objects.call(Caller.anonymous(), name, CommonNames.REMOVAL, Arguments.none()).recover(e ->
+        e instanceof NoSuchObject || e instanceof ObjectGone ? Future.succeededFuture() : Future.failedFuture(e));
   }
 
   // ---------------------------------------------------------------- new objects

@@ -20,6 +20,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -109,6 +110,10 @@ public final class Effects {
       throw new BadArguments("an actor cannot send '" + HoldfastException.shortened(call.op()) + "' to '"
           + HoldfastException.shortened(call.object()) + "', because no object could remember that it has come; "
           + "send calls of objects, other than drop");
+    }
+    if (!toActor) { // else the name was made from a type and a key
+      String type = ActorNames.type(call.object());
+      ActorNames.requireCallable(call.object(), type != null && home.classes().model(type) != null);
     }
     return add(call, toActor);
   }

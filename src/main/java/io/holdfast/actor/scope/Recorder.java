@@ -14,7 +14,6 @@ import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.impl.future.FutureImpl;
 import java.lang.reflect.Array;
-import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Recorder {
   private static final String COMES_LATER = "the function of a request or a task runs before there is a result, and "
       + "only its call is kept; use the result in the operation that you give to then()";
-  /** Whatever is chained to it would never run. */
-  private static final Future<?> NOT_YET = (Future<?>) Proxy.newProxyInstance(Future.class.getClassLoader(),
-      new Class<?>[] {Future.class}, (proxy, method, arguments) -> {
-        throw new BadArguments(COMES_LATER);
-      });
-  private static final ClassValue<TypeModel> MODELS = new PerClass<>(TypeModel::of);
+  private static final Future<?> NOT_YET = TypedProxies.unusable(COMES_LATER);
   private static final ClassValue<TypeModel> OF_TASKS = new PerClass<>(TypeModel::ofTasks);
 
   /** A call of a proxy. @param arguments null for none @param returned by the proxy */
@@ -84,7 +78,7 @@ public final class Recorder {
 
   /** @throws IllegalArgumentException as {@link TypeModel#of} */
   public static TypeModel model(Class<?> declaration) {
-    return MODELS.get(declaration);
+    return TypedProxies.model(declaration);
   }
 
   /** @throws IllegalArgumentException as {@link TypeModel#ofTasks} */

@@ -9,6 +9,7 @@ import io.holdfast.host.session.Session;
 import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.reference.PassedRights;
 import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
@@ -80,6 +81,13 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
   @Override
   public TypeModel typeOf(String name) {
     return router.typeOf(name);
+  }
+
+  @Override
+  public boolean isOfActor(String name) {
+    TypeModel known = router.typeOf(name); // an object that is older than a type of actors keeps its name
+    return router.extension.reserves(name)
+        && (known == null || known == router.extension.classes().model(ActorNames.type(name)));
   }
 
   @Override

@@ -52,6 +52,26 @@ public final class ActorNames {
     return of(declared.value(), key);
   }
 
+  /**
+   * Checks the target of a call that is made later, when its caller can no longer hear of a mistake.
+   *
+   * @param isOfActor whether only an actor can have the name
+   * @throws BadArguments if no object can ever have it
+   */
+  public static void requireCallable(String name, boolean isOfActor) {
+    try {
+      if (isOfActor) {
+        key(name);
+      } else if (!Names.isAnonymous(name)) {
+        Names.requireValid(name);
+      }
+    } catch (BadArguments malformed) {
+      throw type(name) == null ? malformed : new BadArguments(malformed.getMessage() + ". Make the name of an actor "
+          + "from its type and key: with ObjectCall.of(View.class, key, …) in Java, actor_name in Python, or "
+          + "actorName in Node");
+    }
+  }
+
   private static String escape(String key) {
     return isPlain(key) ? key
         : ESCAPED.matcher(key).replaceAll(found -> BYTES.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));

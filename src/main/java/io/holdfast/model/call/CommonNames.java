@@ -3,9 +3,11 @@ package io.holdfast.model.call;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.IntValue;
+import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -16,11 +18,17 @@ public final class CommonNames {
   public static final String DESCRIBE = "describe";
   /** Asks for the host's description, also of an object whose class has a {@code describe}. */
   public static final String DESCRIPTION = "$describe";
-  /** The overload by which {@link #DESCRIPTION} travels as {@code describe}, which hosts of all versions know. */
+  /** Removes the object, also one whose class has a {@code drop}. */
+  public static final String REMOVAL = "$drop";
+  /** Lets the object expire, also one whose class has an {@code expireAfter}. */
+  public static final String EXPIRY = "$expire_after";
+  /** The overload by which {@code $drop} and the like travel without the $, as hosts of all versions know them. */
   public static final String OF_HOST = "$host";
   /** Clients and operators rely on these at every object, so no class can replace them. */
   public static final Set<String> RESERVED = Set.of("batch", "drop", "expire_after", "facts", "never_expire",
       "put_back", "who");
+  /** These delete the object. If its class has such a method, a call must say which of the two it means. */
+  private static final Set<String> ENDING = Set.of("drop", "expire_after");
 
   private CommonNames() {
   }
@@ -30,7 +38,12 @@ public final class CommonNames {
     return operation.equals(CANCEL) || operation.equals(DESCRIBE);
   }
 
-  /** The name of the operation for a method of a plain class, given in snake case. */
+  /** Whether this operation of every object can be asked for with {@link #OF_HOST}, or with a $ before its name. */
+  public static boolean hasHostForm(String operation) {
+    return operation.equals(DESCRIBE) || ENDING.contains(operation);
+  }
+
+  /** The name of the operation for a method of a plain class or of a view, given in snake case. */
   public static String unreserved(String method) {
     return RESERVED.contains(method) ? method + "_" : method;
   }
@@ -63,13 +76,30 @@ public final class CommonNames {
     return operation.equals(CANCEL) ? given.forOverload(Arguments.BEST_FIT) : given;
   }
 
-  /** Refuses a call of a reserved operation if it was meant for a method: {@code drop} must not remove the object. */
+  /** The arguments of a caller that may mean a method. Its {@code drop} waits for the class, which alone can tell. */
+  public static Arguments inDoubt(String operation, Arguments given) {
+    return ENDING.contains(operation) && given.overload() == null ? given.forOverload(Arguments.BEST_FIT) : given;
+  }
+
+  /**
+   * Refuses a reserved operation if a method may be meant: {@code drop} must not remove the object then. Clients drop
+   * unnamed objects by themselves, and use the other reserved operations for their own work.
+   */
   public static void requireUnmistaken(TypeModel type, CallData call) {
-    String name = call.operation();
-    if (call.arguments().overload() != null && RESERVED.contains(name) && type.methods().has(name)) {
-      throw new BadArguments(type.name() + "." + name + " did not run, because every object has an operation of that "
-          + "name, too; call the method of the class as '" + unreserved(name) + "'");
+    String operation = call.operation();
+    String overload = call.arguments().overload();
+    boolean mayMeanMethod = overload == null ? ENDING.contains(operation) && !Names.isAnonymous(call.target().name())
+        : !overload.equals(OF_HOST) && RESERVED.contains(operation);
+    if (mayMeanMethod && type.methods().has(operation)) {
+      throw new BadArguments(type.name() + "." + operation + " did not run, because every object has an operation of "
+          + "that name, too; call the method of the class as '" + unreserved(operation) + "'"
+          + (ENDING.contains(operation) ? ", or the operation that removes the object as '$" + operation + "'" : ""));
     }
+  }
+
+  /** The method whose operation would have this name, if that is a reserved name with its underscore. */
+  public static Optional<String> reservedMethodOf(String operation) {
+    return RESERVED.stream().filter(method -> unreserved(method).equals(operation)).findAny();
   }
 
   /** Call this if a cancellation has found no call. If its caller may have meant the method, false would mislead. */

@@ -5,6 +5,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.schema.Strictness;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
@@ -16,7 +17,22 @@ import org.jetbrains.annotations.ApiStatus;
 /** Makes proxies of a type's interface that hand each operation to a function. */
 @ApiStatus.Internal
 public final class TypedProxies {
+  private static final ClassValue<TypeModel> MODELS = new PerClass<>(TypeModel::of);
+
   private TypedProxies() {
+  }
+
+  /** @throws IllegalArgumentException as {@link TypeModel#of} */
+  public static TypeModel model(Class<?> declaration) {
+    return MODELS.get(declaration);
+  }
+
+  /** The answer of a call that is only recorded. Whatever is chained to it would never run, so each use throws. */
+  public static Future<?> unusable(String why) {
+    return (Future<?>) Proxy.newProxyInstance(Future.class.getClassLoader(), new Class<?>[] {Future.class},
+        (proxy, method, arguments) -> {
+          throw new BadArguments(why);
+        });
   }
 
   /** @param calls gets each operation with its arguments; its answer is converted to what the method returns */

@@ -54,6 +54,7 @@ public final class PlainClass {
   private static final Pattern FILLS = Pattern.compile("(read|get|next|copy|fill|digest|[di][en]flate).*");
 
   private final Class<?> type;
+  private final Set<String> exposed;
   private final Set<String> reading;
   private final Set<Class<?>> remote;
   private final FrameworkProxy proxy; // null unless a framework has generated the class
@@ -94,6 +95,7 @@ public final class PlainClass {
    */
   private PlainClass(JavaType own, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
       JavaType typed, BlockingCode ofParent) {
+    this.exposed = exposed;
     this.remote = remote;
     type = own.getRawClass();
     proxy = FrameworkProxy.isGenerated(type) ? new FrameworkProxy(type, instance) : null;
@@ -120,6 +122,10 @@ public final class PlainClass {
     (isSimple && proxy == null ? declared : withoutOverridden(all)).forEach(this::read);
     leaveOut(this::spoilsRead, "it takes a reference, and may write although its overloads only read; rename it, or "
         + "mark it @Operation(reads = true)");
+    if (ofParent == null && AutoCloseable.class.isAssignableFrom(type)) { // the host never closes a child
+      leaveOutUnlessNamed("close", "the host calls it when the instance ends, and a caller would close the object for "
+          + "everybody");
+    }
     if (isSimple && declared.size() < all.size()) {
       withoutOverridden(all).forEach(each -> reasons.putIfAbsent(Signatures.of(each), "it is inherited from a class "
           + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
@@ -167,6 +173,25 @@ public final class PlainClass {
     leaveOut(PlainMethod::takesReferences, "a class in a worker takes no listeners or proxies; share the object in a "
         + "host, or take a RefValue");
     return this;
+  }
+
+  /** @param called the Java names of the methods that the deployment's hooks call. Those that only read do no harm */
+  public PlainClass withoutHooks(Set<String> called) {
+    called.stream().filter(name -> !reading.contains(name)).forEach(name -> leaveOutUnlessNamed(name,
+        "the afterRestore hook calls it on each new instance, and a caller would run it again"));
+    return this;
+  }
+
+  /** Leaves out the overload without parameters. */
+  private void leaveOutUnlessNamed(String name, String why) {
+    leaveOut(each -> each.form().method().getName().equals(name) && each.form().method().getParameterCount() == 0
+        && !exposed.contains(name), why + ". To share it, name it among the methods to expose, as in \"" + EVERY
+        + "\", \"" + name + "\"");
+  }
+
+  /** Whether try-with-resources would call this method, if its object is {@link AutoCloseable}. */
+  public static boolean isClose(Method method) {
+    return method.getParameterCount() == 0 && method.getName().equals("close");
   }
 
   private void leaveOut(Predicate<PlainMethod> which, String why) {

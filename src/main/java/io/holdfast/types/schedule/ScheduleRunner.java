@@ -268,8 +268,9 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   /** @param retryUntilMs until then it is worth trying again */
   private void send(Running call, long deadlineMs, long retryUntilMs) {
     long[] open = state.running.headMap(call.number()).keySet().stream().mapToLong(number -> number).toArray();
-    call(new CallData(CallTarget.of(call.call().object()), call.call().op(),
-        CommonNames.forClass(call.call().op(), Arguments.of(call.call().args())),
+    String operation = call.call().op();
+    call(new CallData(CallTarget.of(call.call().object()), operation,
+        CommonNames.inDoubt(operation, CommonNames.forClass(operation, Arguments.of(call.call().args()))),
         new Caller(state.session(), "", call.number(), call.number(), open), deadlineMs, null, null), answer -> {
           if (!state.running.containsKey(call.number())) {
             return;

@@ -129,7 +129,7 @@ export function drop(name, waits, may) {
       'The object and everything in it are deleted. This cannot be undone.',
       ...waits ? [`${counted(waits, 'call that waits', 'calls that wait')} in it will fail.`] : [],
     ],
-    run: () => call(name, 'drop'),
+    run: () => call(name, '$drop'),
     done: html`<${ObjectName} name=${name} /> is deleted.`,
     may,
     needs: 'drop',

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.holdfast.client.worker.Workers;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Await;
@@ -255,8 +254,7 @@ class SharedMethodsTest extends WithHost {
     assertThatThrownBy(shelf.burn().toCompletableFuture()::join).hasCauseInstanceOf(IndexOutOfBoundsException.class);
     assertThatThrownBy(() -> shelf.read("Emma")).isInstanceOf(NoSuchBook.class).hasMessage("no 'Emma' here");
 
-    assertThatThrownBy(() -> await(view.drop())).isInstanceOf(BadArguments.class).hasMessageContaining("'drop_'");
-    assertThat(shelf.drop()).as("the streams that were closed").isEqualTo(2);
+    assertThat(shelf.drop()).as("the streams that were closed").isEqualTo(2).isEqualTo(await(view.drop()));
 
     String why = "on_change(java.util.function.Predicate) is not shared: parameter 'listener'";
     assertThatThrownBy(() -> shelf.onChange(null)).isInstanceOf(NoSuchOperation.class).hasMessageContaining(why);
