@@ -111,6 +111,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     turn().next(body);
   }
 
+  /** What the body commits is part of this turn, but not a change of the running call. */
+  protected final void besideCall(Runnable body) {
+    turn().inNameOf(null, body);
+  }
+
   /** For an object that passes its calls on: the journal gets the true answer of the running call. */
   protected final void keepAnswer() {
     if (turn().passed() != null) {

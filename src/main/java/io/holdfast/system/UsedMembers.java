@@ -35,6 +35,7 @@ public final class UsedMembers {
 
   // The instructions from getstatic to invokeinterface name a member.
   private static final int GET_STATIC = 0xb2;
+  private static final int PUT_FIELD = 0xb5;
   private static final int INVOKE_INTERFACE = 0xb9;
 
   /** Each by its place in the constant pool. */
@@ -55,8 +56,9 @@ public final class UsedMembers {
    * An instruction that names a member.
    *
    * @param line of the source; -1 if the file has no line numbers
+   * @param assigns whether it sets an instance field
    */
-  public record MemberUse(int at, int line, String member) {
+  public record MemberUse(int at, int line, String member, boolean assigns) {
   }
 
   /** The class of exceptions that is caught for the instructions in a range, which excludes its end. */
@@ -131,7 +133,8 @@ public final class UsedMembers {
     List<MemberUse> uses = IntStream.range(start, end - Short.BYTES)
         .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
         .mapToObj(at -> new MemberUse(at - start, lines.floorEntry(at - start).getValue(),
-            pool.members.get((int) code.getChar(at + 1)))).filter(use -> use.member != null).toList();
+            pool.members.get((int) code.getChar(at + 1)), code.get(at) == (byte) PUT_FIELD))
+        .filter(use -> use.member != null).toList();
     return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, catches);
   }
 

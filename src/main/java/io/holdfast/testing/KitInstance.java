@@ -3,12 +3,17 @@ package io.holdfast.testing;
 import io.holdfast.actor.plain.OwnHandlers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
+import io.holdfast.object.instance.InstanceRules;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.StateLayouts;
 import io.holdfast.object.instance.TrialInstance;
+import io.holdfast.object.loop.ContextActivity;
+import io.holdfast.object.loop.InstanceHandlers;
+import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Deployable;
@@ -44,7 +49,9 @@ final class KitInstance implements AutoCloseable {
   private final String deployment;
   private final List<ScriptedCall> returned = new ArrayList<>();
   private boolean isSpoilt;
-  private volatile OwnHandlers handlers; // null unless it has an object for each key
+  private long calls;
+  private volatile InstanceHandlers handlers;
+  private volatile ContextActivity activity;
   private volatile ContextInternal ofVerticle;
   private volatile ContextInternal context;
   private volatile TrialInstance trial; // null until the factory has returned
@@ -60,7 +67,7 @@ final class KitInstance implements AutoCloseable {
     this.layouts = layouts;
     Deployable empty = its -> {
       ofVerticle = (ContextInternal) its;
-      context = recipe.isPerKey() ? withOwnHandlers(ofVerticle) : ofVerticle;
+      context = withOwnHandlers(ofVerticle);
       return Future.succeededFuture();
     };
     deployment = await(vertx.deployVerticle(empty, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)
@@ -68,18 +75,21 @@ final class KitInstance implements AutoCloseable {
   }
 
   private ContextInternal withOwnHandlers(ContextInternal its) {
-    handlers = new OwnHandlers(its.closeFuture(), recipe.type());
-    return its.toBuilder().withThreadingModel(its.threadingModel()).withEventLoop(its.nettyEventLoop())
-        .withCloseFuture(handlers).withWorkerPool(its.workerPool()).build();
+    handlers = recipe.isPerKey() ? new OwnHandlers(its.closeFuture(), recipe.type()) : new InstanceHandlers();
+    handlers.countTimersOf(recipe.type());
+    activity = new ContextActivity();
+    return activity.watch(its.toBuilder().withThreadingModel(its.threadingModel()).withEventLoop(its.nettyEventLoop())
+        .withCloseFuture(handlers).withWorkerPool(its.workerPool()).build());
   }
 
   /** Makes an instance that is never stored. */
   void beginLocal() {
     now(() -> {
-      trial = new TrialInstance(recipe);
+      newTrial();
       trial.runHooks();
       return null;
     });
+    awaitOverdue();
   }
 
   /**
@@ -88,11 +98,27 @@ final class KitInstance implements AutoCloseable {
    * @param stored null for a new object
    */
   StateBecame begin(StateBecame stored) {
-    return now(() -> {
+    StateBecame first = now(() -> {
       restore(stored);
       trial.runHooks();
+      activity.note(); // a thread that the hook has started gets the same benefit of the doubt as at a host
       return trial.stored();
     });
+    awaitOverdue();
+    return first;
+  }
+
+  /** It does not wait for periodic timers, because the kit makes hundreds of instances. */
+  private void awaitOverdue() {
+    if (!recipe.isPerKey() && (recipe.hasHooks() || handlers.hasAny())) {
+      await(handlers.afterOverdue(context, false));
+    }
+  }
+
+  private void newTrial() {
+    trial = new TrialInstance(recipe);
+    handlers.countTimersOf(trial.instance().getClass());
+    InstanceRules.require(recipe, trial.instance());
   }
 
   /** Makes an instance only to look at it. No hook runs, because a hook may change the fields. */
@@ -104,7 +130,7 @@ final class KitInstance implements AutoCloseable {
   }
 
   private void restore(StateBecame stored) {
-    trial = new TrialInstance(recipe);
+    newTrial();
     trial.begin(stored, layouts);
   }
 
@@ -144,11 +170,13 @@ final class KitInstance implements AutoCloseable {
     Function<KitAnswer, Outcome> finish = answer -> {
       if (isTakenBack(answer, operation)) {
         return new Outcome(answer, trial.stored(), null);
-      } else if (handlers != null && handlers.refusal() != null) {
-        throw new KitFailure("a host refuses it: " + handlers.refusal(), null);
-      } else if (!operation.reads() || call.waits()) {
-        trial.store();
       }
+      requireNo(handlers instanceof OwnHandlers ofKey ? ofKey.refusal() : InstanceRules.leftByCalls(recipe, handlers));
+      if (recipe.isPerKey() && operation.reads() && !call.waits()) {
+        return new Outcome(answer, trial.stored(), isLast ? picture() : null);
+      }
+      boolean mayBeOwn = !operation.reads() || recipe.isPerKey() || activity.mayHaveRun();
+      requireNo(store() && !mayBeOwn ? InstanceRules.changedByRead(operation) : null);
       return new Outcome(answer, trial.stored(), isLast ? picture() : null);
     };
     if (!call.waits()) {
@@ -170,13 +198,37 @@ final class KitInstance implements AutoCloseable {
     }
   }
 
+  private static void requireNo(String refusal) {
+    if (refusal != null) {
+      throw new KitFailure("a host refuses it: " + refusal, null);
+    }
+  }
+
+  /** Returns whether the state has changed. */
+  private boolean store() {
+    StateBecame before = trial.stored();
+    activity.takeUnseen();
+    synchronized (trial.instance()) {
+      trial.store();
+    }
+    return trial.stored() != before;
+  }
+
   /** A method that returns no Future is finished in the same task, so that no timer comes between. */
   private Future<Outcome> run(OperationModel operation, ScriptedCall call, Function<KitAnswer, Outcome> finish) {
+    if (!recipe.isPerKey()) {
+      boolean mayBeOwn = activity.mayHaveRun() || activity.hasBlockingCode();
+      requireNo(store() && !mayBeOwn ? InstanceRules.FOREIGN_CHANGE : null);
+    }
     Object result;
+    Runnable leave = new OperationContext(context, Origin.of(recipe.name(), 1, ++calls, null), operation.name(), null)
+        .enter();
     try {
       result = operation.run(trial.instance(), call.arguments());
     } catch (Throwable thrown) {
       return Future.succeededFuture(finish.apply(KitAnswer.of(thrown)));
+    } finally {
+      leave.run();
     }
     if (!(result instanceof Future<?> later)) {
       return Future.succeededFuture(finish.apply(answerOf(operation, result)));
@@ -204,17 +256,13 @@ final class KitInstance implements AutoCloseable {
         (field, owner, path) -> trial.leftOut().contains(path) || choice.leavesOut(field, owner, root));
   }
 
-  List<String> warnings() {
-    return now(trial::warnings);
-  }
-
   private <T> T now(Supplier<T> task) {
     return await(onContext(() -> Future.succeededFuture(task.get())));
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> task) {
     Promise<T> done = Promise.promise();
-    context.runOnContext(there -> {
+    activity.runUncounted(() -> {
       try {
         task.get().onComplete(done);
       } catch (RuntimeException | Error e) {
@@ -244,16 +292,36 @@ final class KitInstance implements AutoCloseable {
     if (trial != null) {
       trial.close();
     }
-    if (handlers != null) {
-      handlers.endAll();
+    handlers.endAll();
+  }
+
+  /** Returns why a host would report what {@code close()} has changed; null if it would not. */
+  private String endAndCheck() {
+    String unforeseen = trial == null || trial.stored() == null || isSpoilt ? null
+        : InstanceRules.whyCloseMustNotChange(recipe, trial.instance());
+    boolean canTell = unforeseen != null && hasChanged() != null;
+    end();
+    return canTell && Boolean.TRUE.equals(hasChanged()) ? unforeseen : null;
+  }
+
+  /** Returns null if the state cannot be read, as that of a closed instance need not. */
+  private Boolean hasChanged() {
+    try {
+      return store();
+    } catch (HoldfastException unread) {
+      return null;
     }
   }
 
   @Override
   public void close() {
-    await(onContext(() -> {
-      end();
-      return vertx.undeploy(deployment);
-    }));
+    String unforeseen = now(this::endAndCheck);
+    if (!recipe.isPerKey()) { // those of a key have left the clients to the deployment
+      handlers.close();
+    }
+    await(vertx.undeploy(deployment));
+    if (unforeseen != null) {
+      throw new KitFailure(unforeseen, null);
+    }
   }
 }

@@ -34,11 +34,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,6 +65,15 @@ class BackgroundChangesTest {
       },
       "callback", (go, change) -> Future.fromCompletionStage(go.toCompletionStage(), Vertx.currentContext())
           .onComplete(now -> change.run()),
+      "executor", (go, change) -> {
+        Executor own = ObjectExecutor.current();
+        go.onComplete(now -> own.execute(change));
+      },
+      "proxy", (go, change) -> {
+        Future<SharedObjects> client = SharedObjects.connect(owner());
+        go.onComplete(onContext(() -> owner().setTimer(60, fired ->
+            client.result().describe("idle").onComplete(answered -> change.run()))));
+      },
       "blocking", (go, change) -> owner().executeBlocking(() -> {
         go.toCompletionStage().toCompletableFuture().join();
         change.run();
@@ -77,8 +84,6 @@ class BackgroundChangesTest {
         vertx.createNetServer().connectHandler(socket -> socket.handler(data -> change.run()).write("ready"))
             .listen(0, "127.0.0.1").onSuccess(server -> go.onComplete(now -> sendTo(vertx, server.actualPort())));
       });
-
-  private static final String OF_CLOSE = "while close() ran";
 
   @TempDir
   private Path data;
@@ -173,6 +178,10 @@ class BackgroundChangesTest {
       return ((IntValue) await(objects.describe(name)).get("facts")).value();
     }
 
+    void addOnContext() {
+      await(Future.future(done -> instance.context.runOnContext(there -> done.complete(instance.add()))));
+    }
+
     /** What a new instance finds. */
     Value stored() {
       await(vertx.undeploy(id));
@@ -227,7 +236,7 @@ class BackgroundChangesTest {
     go.complete();
 
     untilWritten(all, 2);
-    assertThat(warnings()).isEmpty();
+    assertThat(log.messages()).isEmpty();
     assertThat(all).allSatisfy(one -> assertThat(one.writes()).isEqualTo(2))
         .allSatisfy(one -> assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1)));
   }
@@ -243,31 +252,35 @@ class BackgroundChangesTest {
         untilWritten(List.of(one), 2);
       }
     }
-    assertThat(warnings()).isEmpty();
+    assertThat(log.messages()).isEmpty();
   }
 
   @Test
-  void aChangeByAnotherThreadIsStoredAndLoggedOnceWhileIdleObjectsWriteNothing() {
-    List<Subject> idle = subjects("idle").stream().map(one -> one.deploy(one.verticle)).toList();
-    List<Subject> all = deployed();
-    for (int writes = 2; writes <= 3; writes++) {
+  void aChangeByAnotherThreadStopsTheObjectWhileIdleObjectsWriteNothing() {
+    try (LogLines losses = new LogLines(Losses.class).quiet()) {
+      List<Subject> idle = subjects("idle").stream().map(one -> one.deploy(one.verticle)).toList();
+      List<Subject> all = deployed();
+      all.forEach(one -> one.call("add"));
       all.forEach(one -> one.instance.add());
-      untilWritten(all, writes);
-    }
+      until("the log has each", () -> losses.messages().size() == all.size());
 
-    assertThat(warnings()).hasSameSizeAs(all)
-        .allSatisfy(line -> assertThat(line).contains("another thread changes its fields", "runOnContext"));
-    assertThat(await(objects.describe(all.get(0).name)).get("warnings").toString()).contains("another thread");
-    assertThat(idle).allMatch(one -> one.writes() == 1);
+      assertThat(losses.messages()).allSatisfy(line -> assertThat(line).contains("another thread", "ObjectExecutor"));
+      for (Subject one : all) {
+        assertThat(failureOf(objects.call(one.name, "get"))).hasMessageContaining("another thread has changed");
+        assertThat(one.made).hasValue(1);
+        assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1));
+      }
+      assertThat(idle).allMatch(one -> one.writes() == 1);
+    }
   }
 
   @Test
   void anUndeploymentStoresTheLastChangeAlsoWhileACallWaits() {
     for (Subject one : deployed()) {
-      one.instance.add();
+      one.addOnContext();
       assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1));
 
-      one.instance.add();
+      one.addOnContext();
       Future<Void> undeployed = vertx.undeploy(one.id);
       List<Future<Value>> reads = IntStream.range(0, 20).mapToObj(i -> objects.call(one.name, "get")).toList();
       await(undeployed);
@@ -278,12 +291,12 @@ class BackgroundChangesTest {
   }
 
   @Test
-  void aMethodThatIsDeclaredAsReadingButWritesIsStoredAndNamed() {
-    List<Subject> all = subjects("counter").stream().map(one -> one.deploy(one.verticle.reading("add"))).toList();
-    all.forEach(one -> one.call("add"));
-
-    untilWritten(all, 2);
-    assertThat(warnings()).hasSameSizeAs(all).allMatch(line -> line.contains("Remove that method from reading()"));
+  void aMethodThatIsDeclaredAsReadingButWritesIsRefused() {
+    for (Subject one : subjects("counter")) {
+      one.deploy(one.verticle.reading("get", "add"));
+      assertThat(failureOf(objects.call(one.name, "add"))).hasMessageContainingAll("add", "reading()");
+      assertThat(one.call("get")).as(one.name).isEqualTo(Value.of(0));
+    }
   }
 
   @Test
@@ -301,7 +314,7 @@ class BackgroundChangesTest {
     List<Subject> all = subjects("counter").stream()
         .map(one -> one.deploy(one.verticle.timeLimit(Duration.ofMillis(20)))).toList();
     for (Subject one : all) {
-      one.instance.add();
+      one.addOnContext();
       assertThat(failureOf(objects.call(one.name, "hang"))).isInstanceOf(Unknown.class);
       assertThat(one.stored()).as(one.name).isEqualTo(Value.of(1));
     }
@@ -328,7 +341,7 @@ class BackgroundChangesTest {
       await(objects.call(one.name, "fill", (1 << 20) - 1_000));
       one.instance.context.runOnContext(there -> one.instance.add());
       untilWritten(List.of(one), 3);
-      await(Future.future(done -> one.instance.context.runOnContext(there -> done.complete(one.instance.add()))));
+      one.addOnContext();
       assertThat(failureOf(objects.call(one.name, "fill", 2_000))).isInstanceOf(TooLarge.class);
       assertThat(one.call("get")).as(one.name).isEqualTo(Value.of(2));
     }
@@ -373,44 +386,11 @@ class BackgroundChangesTest {
   }
 
   @Test
-  void theLogSaysThatWhatCloseChangesIsNotStored() {
-    List<Subject> all = deployed();
-    assertThat(all).allMatch(one -> one.stored().equals(Value.of(0)));
-    until("the log has each",
-        () -> log.messages().stream().filter(line -> line.contains(OF_CLOSE)).count() == all.size());
-  }
-
-  /** Without the warning that each {@link Counter} causes as it closes. */
-  private List<String> warnings() {
-    return log.messages().stream().filter(line -> !line.contains(OF_CLOSE)).toList();
-  }
-
-  @Test
-  void callsAndComparisonsSurviveAThreadThatChangesACollection() {
-    for (Subject one : deployed()) {
-      List<Object> items = one.instance.items;
-      IntStream.range(0, 500).forEach(i -> items.add("item"));
-      AtomicBoolean isOver = new AtomicBoolean();
-      CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {
-        while (!isOver.get()) {
-          for (long end = System.nanoTime() + 8_000_000; System.nanoTime() < end; ) {
-            items.add("more");
-            items.remove(items.size() - 1);
-          }
-          LockSupport.parkNanos(4_000_000);
-        }
-      }, task -> new Thread(task).start());
-      try {
-        for (int i = 1; i <= 20; i++) {
-          assertThat(one.call(i % 2 == 0 ? "add" : "add_later")).as(one.name).isEqualTo(Value.of(i));
-        }
-        assertThat(one.made).hasValue(1);
-        one.instance.add();
-        assertThat(one.stored()).isEqualTo(Value.of(21));
-      } finally {
-        isOver.set(true);
-        other.join();
-      }
+  void whatCloseOnlyResetsIsNeitherStoredNorReported() {
+    try (LogLines losses = new LogLines(Losses.class).quiet()) {
+      assertThat(deployed()).allMatch(one -> one.stored().equals(Value.of(0)));
+      assertThat(losses.messages()).isEmpty();
+      assertThat(log.messages()).noneMatch(line -> line.contains("close()"));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.value.Value;
+import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -23,6 +24,7 @@ class BackgroundScriptsTest {
 
   public static class Meter {
     private final Vertx vertx;
+    private final transient Context context = Vertx.currentContext();
     private long reading;
 
     Meter(Vertx vertx) {
@@ -37,6 +39,10 @@ class BackgroundScriptsTest {
       });
     }
 
+    public long peek() {
+      return reading;
+    }
+
     public long get() {
       return reading;
     }
@@ -49,7 +55,8 @@ class BackgroundScriptsTest {
       SimulatedCluster.run(Seeds.of(i), 1, cluster -> {
         List<String> ids = cluster.hosts().subList(0, SimulatedCluster.VOTERS).stream().map(at ->
             cluster.world.await("a deployment", at.ask(host -> host.vertx().deployVerticle(
-                SharedVerticle.durable("meter", Meter.class, () -> active = new Meter(host.vertx())),
+                SharedVerticle.durable("meter", Meter.class, () -> active = new Meter(host.vertx()))
+                    .afterRestore(Meter.class, meter -> { }).reading("peek"),
                 new DeploymentOptions().setThreadingModel(model))))).toList();
         call(cluster, "get");
         cluster.world.run(delayMs);
@@ -60,6 +67,14 @@ class BackgroundScriptsTest {
 
   private static Value call(SimulatedCluster cluster, String operation) {
     return cluster.world.await(operation, cluster.withoutVote().call(Caller.anonymous(), "meter", operation));
+  }
+
+  /** The second change comes in the pause that follows the comparison after the first, so it is not stored yet. */
+  private void changeOnContext(SimulatedCluster cluster, long reading) {
+    active.context.runOnContext(first -> active.reading = 1);
+    cluster.world.run(10);
+    active.context.runOnContext(second -> active.reading = reading);
+    cluster.world.until("the change", 10, () -> active.reading == reading);
   }
 
   private static void assertSurvivesTheLeader(SimulatedCluster cluster, long reading) {
@@ -81,11 +96,21 @@ class BackgroundScriptsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
-  void aChangeByAnotherThreadIsDurableAfterASecond(ThreadingModel model) {
+  void aChangeByAnotherThreadIsNeverStored(ThreadingModel model) {
     script(model, (cluster, ids) -> {
       call(cluster, "get");
       active.reading = 7;
       cluster.world.run(1_000);
+      assertSurvivesTheLeader(cluster, 0);
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+  void whatAReadHasShownSurvivesTheLeader(ThreadingModel model) {
+    script(model, (cluster, ids) -> {
+      changeOnContext(cluster, 7);
+      assertThat(call(cluster, "peek")).isEqualTo(Value.of(7));
       assertSurvivesTheLeader(cluster, 7);
     });
   }
@@ -95,7 +120,7 @@ class BackgroundScriptsTest {
   void theLastChangeOutlivesAnUndeploymentAtTheLeader(ThreadingModel model) {
     script(model, (cluster, ids) -> {
       SimulatedHost leader = cluster.leader();
-      active.reading = 7;
+      changeOnContext(cluster, 7);
       cluster.world.await("an undeployment", leader.ask(host -> host.vertx().undeploy(ids.get(leader.machine))));
       assertThat(call(cluster, "get")).isEqualTo(Value.of(7));
     });
@@ -106,7 +131,7 @@ class BackgroundScriptsTest {
   void theLastChangeOutlivesAnOrderlyStop(ThreadingModel model) {
     script(model, (cluster, ids) -> {
       SimulatedHost leader = cluster.leader();
-      active.reading = 7;
+      changeOnContext(cluster, 7);
       cluster.world.await("the stop", leader.ask(Host::stop));
       leader.kill();
       assertThat(call(cluster, "get")).isEqualTo(Value.of(7));

@@ -78,7 +78,7 @@ final class SimulatedThread extends AbstractEventLoop {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    Planned planned = new Planned();
+    Planned planned = new Planned(world.nowMs() + unit.toMillis(delay));
     world.afterUs(unit.toMicros(delay), () -> {
       if (!planned.isCancelled()) {
         execute(() -> {
@@ -92,13 +92,16 @@ final class SimulatedThread extends AbstractEventLoop {
   }
 
   private final class Planned extends DefaultPromise<Void> implements ScheduledFuture<Void> {
-    Planned() {
+    private final long dueMs;
+
+    Planned(long dueMs) {
       super(SimulatedThread.this);
+      this.dueMs = dueMs;
     }
 
     @Override
     public long getDelay(TimeUnit unit) {
-      throw new UnsupportedOperationException();
+      return unit.convert(dueMs - world.nowMs(), TimeUnit.MILLISECONDS);
     }
 
     @Override

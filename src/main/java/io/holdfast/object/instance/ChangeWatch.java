@@ -1,115 +1,115 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.instance.IdleRounds.Urgency;
 import io.holdfast.object.loop.ContextActivity;
+import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.List;
-import java.util.Timer;
-import java.util.concurrent.Executor;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Finds the changes of one instance that no call has made. It compares the state soon after a handler has run on the
- * instance's context, in the {@link IdleRounds}, and a last time when the instance retires.
+ * instance's context, before a call that follows such a handler, in the {@link IdleRounds}, and a last time when the
+ * instance retires. A change that no handler can have made is a {@link Fault}, and is never stored.
  *
  * <p>A comparison runs where the methods run, and never while a call that may write is open: that call may yet be
  * taken back, and its own look finds all changes. It takes no turn, so a blocked worker holds up nothing else. Call
- * this class on the object's context.
+ * this class on the object's context, unless a method says otherwise.
  */
 final class ChangeWatch extends IdleRounds.Member {
-  /** How long a call or a retirement waits for another thread to leave the state alone. */
-  static final long LONGEST_RACE_MS = 3_000;
-  static final long RACE_PAUSE_MS = 2;
-
   /** Between two comparisons after handlers. */
   private static final long PAUSE_MS = 50;
   /** A method that only reads should change nothing, so checking that gets a hundredth of the time. */
   private static final int READ_PAUSE_FACTOR = 100;
+  /** But so many calls of each such method are always checked, and so is a state that costs less than a call. */
+  private static final int FIRST_READS = 16;
+  private static final int CHEAP_BYTES = 2_048;
   /** A round leaves out a state that a call has read so recently. The next round still comes within the second. */
   private static final long FRESH_MS = 200;
   private static final long RECENT_MS = 30_000;
-  private static final int MOST_READINGS = 3;
   /** What a comparison costs besides reading the state, mostly to wake threads. */
   private static final long LOOP_NANOS = 1_000;
   private static final long WORKER_NANOS = 25_000;
-  private static final List<Class<?>> THREADS = List.of(Executor.class, Thread.class, Timer.class);
-
-  /** Runs a method of the instance, and returns its result or its Future. */
-  interface MethodRun {
-    Object run() throws Throwable;
-  }
 
   /**
-   * @param changed the latest state that could be read; null if it is the last one
-   * @param failure null unless the state could not be read
-   * @param isRaced whether another thread may have caused that failure
-   * @param isOfContext whether code on the instance's context may have made the change
+   * What the comparisons have found since the object last asked.
+   *
+   * @param state null if it is the last one
+   * @param eventsBelow the events below this number tell of that state
+   * @param trouble why a later change is not stored; null for none
    */
-  private record Comparison(DictValue changed, HoldfastException failure, boolean isRaced, boolean isOfContext) {
-  }
-
-  private final ObjectEnvironment host;
-  private final InstanceState state;
-  private final ContextActivity activity;
-  private final IdleRounds rounds;
-  private final ClassNotes notes;
-  private final Consumer<DictValue> store; // before any later state; null if it is the same, which may be unstored
-  private final Consumer<String> cannotStore;
-  private final boolean isOnLoop;
-  private final AtomicBoolean isPlanned = new AtomicBoolean();
-  private final AtomicBoolean isWriting = new AtomicBoolean(); // set lazily, to spare each call two fences
-  private volatile boolean isStopped;
-  private volatile boolean hasThreads; // it holds an executor, or another thread has changed it
-  private volatile long activeMs = Long.MIN_VALUE;
-  private volatile long costNanos;
-  private long lastNanos; // where the methods run
-  private volatile long tookMs;
-  private long checkedMs = Long.MIN_VALUE;
-  private long lookedMs = Long.MIN_VALUE;
-  private long racingSinceMs = Long.MAX_VALUE;
-  private boolean isComparing;
-  private boolean hasRead; // a method that only reads has run since the latest comparison
-  private boolean awaitsReads;
-
-  ChangeWatch(ObjectEnvironment host, InstanceState state, ContextActivity activity, IdleRounds rounds,
-      ClassNotes notes, Consumer<DictValue> store, Consumer<String> cannotStore) {
-    this.host = host;
-    this.state = state;
-    this.activity = activity;
-    this.rounds = rounds;
-    this.store = store;
-    this.cannotStore = cannotStore;
-    this.notes = notes;
-    isOnLoop = activity.context().isEventLoopContext();
-  }
-
-  /** Whether the class has a field for an executor, a timer or a thread. Then it is compared first. */
-  static boolean holdsThreads(Class<?> type) {
-    try {
-      return type != null && (holdsThreads(type.getSuperclass()) || Stream.of(type.getDeclaredFields())
-          .anyMatch(field -> THREADS.stream().anyMatch(kind -> kind.isAssignableFrom(field.getType()))));
-    } catch (LinkageError missingLibrary) {
-      return false;
+  record News(DictValue state, long eventsBelow, String trouble) {
+    News and(News next) {
+      return new News(next.state != null ? next.state : state, next.eventsBelow,
+          next.trouble != null ? next.trouble : trouble);
     }
   }
 
-  void start(boolean holdsThreads) {
-    hasThreads = holdsThreads;
+  /** @param isFinal false if a new instance may take over */
+  record Fault(HoldfastException why, boolean isFinal) {
+  }
+
+  final InstanceStart made;
+  final ContextActivity activity;
+  private final ObjectEnvironment host;
+  private final InstanceState state;
+  private final InstanceReferences references;
+  private final IdleRounds rounds;
+  private final ClassNotes notes;
+  private final Runnable hasNews;
+  private final boolean isOnLoop;
+  private final AtomicReference<News> news = new AtomicReference<>();
+  private final AtomicBoolean isPlanned = new AtomicBoolean();
+  private final AtomicBoolean isWriting = new AtomicBoolean(); // set lazily, to spare each call two fences
+  private final Map<OperationModel, Integer> checkedReads = new IdentityHashMap<>(2);
+  private volatile boolean isStopped;
+  private volatile Fault fault;
+  private volatile long activeMs = Long.MIN_VALUE;
+  private volatile long lookedMs = Long.MIN_VALUE;
+  private volatile long costNanos;
+  private volatile long tookMs;
+  private volatile long eventsRead;
+  private volatile boolean hasUncheckedRead; // since the latest comparison
+  private long checkedMs = Long.MIN_VALUE;
+  private boolean isComparing;
+  private boolean awaitsReads;
+  // where the methods run
+  private long lastNanos;
+  private HoldfastException unstorable; // null unless the latest comparison has failed
+
+  /** @param hasNews runs on the object's context, and should {@link #takeNews} */
+  ChangeWatch(ObjectEnvironment host, InstanceStart made, ContextActivity activity, InstanceReferences references,
+      IdleRounds rounds, ClassNotes notes, Runnable hasNews) {
+    this.host = host;
+    this.made = made;
+    this.activity = activity;
+    this.references = references;
+    this.rounds = rounds;
+    this.notes = notes;
+    this.hasNews = hasNews;
+    state = made.state;
+    eventsRead = made.eventsRead;
+    isOnLoop = activity.context().isEventLoopContext();
+  }
+
+  void start() {
     state.beforeLook = activity::takeUnseen;
     activity.onHandler(this::plan);
     rounds.add(this, host, activity.context());
     planIfUnseen();
   }
 
-  /** Nothing more of the instance may be stored. */
+  /** Nothing more of the instance may be stored. On any thread. */
   void stop() {
     isStopped = true;
     rounds.remove(this);
@@ -119,112 +119,133 @@ final class ChangeWatch extends IdleRounds.Member {
     return isStopped;
   }
 
+  /** Returns null if there is none. */
+  News takeNews() {
+    return news.get() == null ? null : news.getAndSet(null);
+  }
+
+  /** Null unless the instance has to end. */
+  Fault fault() {
+    return fault;
+  }
+
   // ---------------------------------------------------------------- calls
 
+  /** Returns whether to read the state after the call. It has so many bytes now. */
+  boolean callComes(OperationModel operation, int bytes) {
+    if (!operation.reads()) {
+      isWriting.lazySet(true);
+      return true;
+    }
+    return bytes <= CHEAP_BYTES || isSuspect() || lookedMs <= host.clock().nowMs() - readPauseMs()
+        || checkedReads.merge(operation, 1, (before, one) -> Math.min(before + one, FIRST_READS + 1)) <= FIRST_READS;
+  }
+
+  /** Whether something may change the state where no handler shows it. */
+  private boolean isSuspect() {
+    return made.threads.areLikely() || notes.checksEveryCall;
+  }
+
+  private long readPauseMs() {
+    return Math.max(PAUSE_MS, tookMs * READ_PAUSE_FACTOR);
+  }
+
   /**
-   * Where the methods run, before one that may be refused. Otherwise the latest changes of timers would be taken back
-   * with that call.
+   * Where the methods run. Finds what has changed before a call, so that its answer shows only what is stored, and so
+   * that it takes nothing else with it if it is refused.
+   *
+   * @param blamesCall whether the call will be blamed for any change that is found after it
+   * @return why the call must not run; null if it may
    */
-  void compareBeforeWrite() {
-    if (isStopped || !hasThreads && !activity.mayHaveRun()) {
-      return;
+  HoldfastException compareBefore(boolean blamesCall) {
+    if (unstorable != null || activity.mayHaveRun() || isSuspect() || hasNewEvents()
+        || blamesCall && hasUncheckedRead) {
+      compareHere(false);
     }
-    Comparison found = read();
-    if (isOnLoop) {
-      take(found, hasRead);
-    } else {
-      host.run(() -> take(found, hasRead)); // it reaches the object before the call's result does
-    }
+    return whyUnusable();
   }
 
-  /** Runs a method that may change the state, and reads that state before the result counts. */
-  Object write(MethodRun method, BooleanSupplier isAborted) {
-    isWriting.lazySet(true);
-    Object result;
+  /** Where the methods run. Null unless the instance has a state that must not be shown. */
+  HoldfastException whyUnusable() {
+    return fault != null ? fault.why : unstorable == null ? null : refusalOfUnstorable();
+  }
+
+  /** The instance stays, because a new one would fire the timer again, at each call that it refuses. */
+  private HoldfastException refusalOfUnstorable() {
+    String why = "the call had no effect, because a timer or another handler has made a change that cannot be "
+        + "stored: " + unstorable.getMessage() + ". Calls are refused until it can. Deploying the object again "
+        + "discards that change, so its timer would fire again";
+    return unstorable instanceof TooLarge ? new TooLarge(why) : new Unavailable(why);
+  }
+
+  /** On any thread. */
+  boolean hasNewEvents() {
+    return references.eventsSoFar() > eventsRead;
+  }
+
+  /** Where the methods run. Reads the state after a call that may write, and returns the number of the next event. */
+  long lookAfterWrite() {
+    long events = references.eventsSoFar();
+    state.ahead = made.threads.look(state);
+    eventsRead = events;
+    hasUncheckedRead = false;
+    return events;
+  }
+
+  /** Where the methods run. Returns whether a method that only reads has left the state as it was. */
+  boolean isUnchangedByRead() {
+    long events = references.eventsSoFar();
     try {
-      result = method.run();
-    } catch (BadArguments refused) { // the call ends without a look
-      isWriting.lazySet(false);
-      activity.note();
-      throw refused;
-    } catch (Throwable thrown) {
-      result = Future.failedFuture(thrown);
+      if (timedRead() != null) {
+        return false;
+      }
+    } catch (HoldfastException unread) {
+      return false;
     }
-    if (result instanceof Future<?> later && !later.isComplete()) {
-      return later.transform(done -> !isAborted.getAsBoolean() && losesRace() ? afterRace(later)
-          : later.map(value -> (Object) value));
-    }
-    return losesRace() ? afterRace(result instanceof Future<?> done ? done : Future.succeededFuture(result)) : result;
+    tell(null, events, null);
+    return true;
   }
 
-  private boolean losesRace() {
-    if (isOnLoop) { // a worker has looked already
-      state.lookAhead();
-    }
-    return state.hasLostRace();
+  /** Where the methods run. */
+  void readIsUnchecked() {
+    hasUncheckedRead = true;
+  }
+
+  /** The call has not begun, and {@link #callEnds} will not follow. */
+  void callIsRefused() {
+    isWriting.lazySet(false);
+    activity.note();
   }
 
   /** @param isAbandoned whether nothing of the call may be stored */
   void callEnds(boolean reads, boolean isAbandoned) {
+    long nowMs = host.clock().nowMs();
+    if (activeMs != nowMs) {
+      activeMs = nowMs;
+    }
     if (reads) {
-      readEnds();
+      compareAfterReads();
     } else if (isAbandoned) {
       stop();
     } else {
-      notes.tellWarnings(state);
       isWriting.lazySet(false);
-      lookedMs = host.clock().nowMs();
-      if (activeMs != lookedMs) {
-        activeMs = lookedMs;
+      lookedMs = nowMs;
+      if (activity.hasUnseen() || hasNewEvents()) {
+        plan();
       }
-      hasRead = false;
-      racingSinceMs = Long.MAX_VALUE;
-      planIfUnseen();
     }
   }
 
-  /** On the worker, in the task of a method that only reads. */
-  void readRuns() {
-    activity.excuseThisTask();
-  }
-
-  private void readEnds() {
-    hasRead = true;
-    if (!awaitsReads) {
+  private void compareAfterReads() {
+    if (hasUncheckedRead && !awaitsReads) {
       awaitsReads = true;
-      activeMs = host.clock().nowMs();
-      host.clock().after(Math.min(IdleRounds.ROUND_MS, Math.max(PAUSE_MS, tookMs * READ_PAUSE_FACTOR)), () -> {
+      host.clock().after(Math.min(IdleRounds.ROUND_MS, readPauseMs()), () -> {
         awaitsReads = false;
-        if (hasRead) {
+        if (hasUncheckedRead) {
           compare();
         }
       });
     }
-  }
-
-  /** Gives the outcome of a call once its look has succeeded, or has lost the race for too long. On any thread. */
-  private Future<Object> afterRace(Future<?> outcome) {
-    Promise<Void> over = Promise.promise();
-    host.run(() -> {
-      noteOtherThread(activity.mayHaveRun());
-      lookAgain(host.clock().nowMs() + LONGEST_RACE_MS, over);
-    });
-    return over.future().compose(looked -> outcome.map(value -> (Object) value));
-  }
-
-  private void lookAgain(long endMs, Promise<Void> over) {
-    host.clock().after(RACE_PAUSE_MS, () -> activity.runUncounted(() -> {
-      if (host.clock().nowMs() < endMs) {
-        state.lookAhead();
-      } else { // the fault may be in the state itself, so the call is taken back
-        state.ahead = state.look();
-      }
-      if (state.hasLostRace() && !isStopped) {
-        host.run(() -> lookAgain(endMs, over));
-      } else {
-        over.complete();
-      }
-    }));
   }
 
   // ---------------------------------------------------------------- when to compare
@@ -236,7 +257,7 @@ final class ChangeWatch extends IdleRounds.Member {
   }
 
   /** On any thread. A single handler is followed by a comparison at once. */
-  private void plan() {
+  void plan() {
     if (!isPlanned.get() && !isStopped && isPlanned.compareAndSet(false, true)) {
       host.run(() -> {
         long waitMs = Math.max(checkedMs + PAUSE_MS, host.clock().nowMs()) - host.clock().nowMs();
@@ -252,7 +273,7 @@ final class ChangeWatch extends IdleRounds.Member {
   private void check() {
     isPlanned.set(false);
     checkedMs = host.clock().nowMs();
-    if (activity.hasUnseen() || racingSinceMs != Long.MAX_VALUE) {
+    if (activity.hasUnseen() || hasNewEvents()) {
       activeMs = checkedMs;
       compare();
     }
@@ -261,6 +282,7 @@ final class ChangeWatch extends IdleRounds.Member {
   @Override
   Urgency urgency(long nowMs) {
     boolean isRecent = activeMs > nowMs - RECENT_MS;
+    boolean hasThreads = made.threads.areLikely();
     return isRecent && hasThreads ? Urgency.ACTIVE : isRecent || hasThreads ? Urgency.LIKELY : Urgency.UNLIKELY;
   }
 
@@ -281,46 +303,69 @@ final class ChangeWatch extends IdleRounds.Member {
   private void compare() {
     if (isStopped || isWriting.get() || isComparing) {
       return;
-    }
-    boolean followsRead = hasRead;
-    hasRead = false;
-    if (isOnLoop) {
-      take(read(), followsRead);
+    } else if (isOnLoop) {
+      compareHere(false);
       return;
     }
     isComparing = true;
     activity.runUncounted(() -> {
-      Comparison found = isWriting.get() || isStopped ? null : read();
-      host.run(() -> { // so it reaches the object before the result of the next call does
+      if (!isWriting.get()) {
+        compareHere(false);
+      }
+      host.run(() -> {
         isComparing = false;
-        if (found != null) {
-          take(found, followsRead || hasRead);
-        }
         planIfUnseen();
       });
     });
   }
 
-  /** Where the methods run. */
-  private Comparison read() {
-    boolean isOfContext = activity.mayHaveRun();
+  /**
+   * Where the methods run.
+   *
+   * @param isOwn whether code of the instance has run that the activity does not show
+   */
+  void compareHere(boolean isOwn) {
+    if (isStopped) {
+      return;
+    }
+    boolean mayBeOwn = isOwn || unstorable != null || activity.mayHaveRun();
+    boolean followsRead = hasUncheckedRead;
+    long events = references.eventsSoFar();
     activity.takeUnseen();
     DictValue changed = null;
-    HoldfastException failure = null;
     try {
       changed = timedRead();
-      // Another thread may be in the middle of a change, so read until two readings agree.
-      for (int i = 1; i < MOST_READINGS && changed != null && (hasThreads || !isOfContext); i++) {
-        DictValue next = state.compare();
-        if (next == null) {
-          break;
-        }
-        changed = next;
-      }
+      unstorable = null;
     } catch (HoldfastException unread) {
-      failure = unread;
+      unstorable = unread;
     }
-    return new Comparison(changed, failure, state.wasRaced(), isOfContext || activity.mayHaveRun());
+    if ((changed != null || unstorable != null) && !mayBeOwn && !activity.mayHaveRun()) {
+      refuse(followsRead);
+    } else if (unstorable != null) {
+      tell(null, eventsRead, unstorable.getMessage() + ". Calls are refused meanwhile");
+    } else {
+      tell(changed, events, null);
+    }
+  }
+
+  private void refuse(boolean followsRead) {
+    String why = !followsRead ? InstanceRules.FOREIGN_CHANGE + ". The object has stopped at its last stored state, "
+        + "until it is deployed again" : "a method that is declared as reading, or another thread, has changed its "
+        + "fields. That change was taken back, and the next such call will fail; remove that method from reading()";
+    notes.checksEveryCall = true;
+    fault = new Fault(new Unavailable(why), !followsRead);
+    stop();
+    tell(null, eventsRead, why);
+  }
+
+  /** Where the methods run. So the object has it before the result of the next call, which asks for it. */
+  private void tell(DictValue changed, long events, String trouble) {
+    hasUncheckedRead = false;
+    if (changed != null || events > eventsRead || trouble != null) {
+      eventsRead = events;
+      news.accumulateAndGet(new News(changed, events, trouble), (old, next) -> old == null ? next : old.and(next));
+      host.run(hasNews);
+    }
   }
 
   /** The lesser of two measurements counts, because a thread may lose its processor during one. */
@@ -328,41 +373,13 @@ final class ChangeWatch extends IdleRounds.Member {
     long beganMs = host.clock().nowMs();
     long began = System.nanoTime();
     try {
-      return state.compare();
+      return made.threads.compare(state);
     } finally {
       long nanos = System.nanoTime() - began;
       costNanos = Math.min(nanos, lastNanos);
       lastNanos = nanos;
-      tookMs = host.clock().nowMs() - beganMs;
-    }
-  }
-
-  private void take(Comparison found, boolean followsRead) {
-    store.accept(found.changed);
-    notes.tellWarnings(state);
-    if (found.changed != null && followsRead && !found.isOfContext) {
-      activeMs = host.clock().nowMs();
-      notes.warn("its state has changed after a method that is declared as reading. The change is stored, but only "
-          + "after the answer. Remove that method from reading(), or let no other thread change the fields");
-    } else if (found.changed != null || found.isRaced) {
-      noteOtherThread(found.isOfContext);
-    }
-    long nowMs = found.isRaced ? host.clock().nowMs() : Long.MAX_VALUE;
-    racingSinceMs = found.isRaced ? Math.min(racingSinceMs, nowMs) : Long.MAX_VALUE;
-    if (found.isRaced && nowMs - racingSinceMs < LONGEST_RACE_MS) {
-      plan();
-    } else if (found.failure != null) {
-      cannotStore.accept(found.failure.getMessage());
-    }
-  }
-
-  private void noteOtherThread(boolean mayBeOwnContext) {
-    activeMs = host.clock().nowMs();
-    if (!mayBeOwnContext) {
-      hasThreads = true;
-      notes.warn("another thread changes its fields. Such a change is stored within a second, and may be stored half "
-          + "done. Use a timer of Vert.x instead, or keep the factory's vertx.getOrCreateContext() in a field and make "
-          + "the change in context.runOnContext");
+      lookedMs = host.clock().nowMs();
+      tookMs = lookedMs - beganMs;
     }
   }
 
@@ -371,51 +388,28 @@ final class ChangeWatch extends IdleRounds.Member {
   /**
    * Compares a last time, and stops. No call may be open. Completes when the object has the result.
    *
-   * @param close runs in the same task as the comparison, so that no timer fires in between
+   * @param close runs in the same task as the comparison, so that no timer fires in between. It does not run if the
+   *     state cannot be stored
+   * @param report gets why a change of {@code close()} is lost, on the object's context
    */
-  Future<Void> finish(Runnable close) {
+  Future<Void> finish(Runnable close, Consumer<String> report) {
     Promise<Void> done = Promise.promise();
-    finish(close, host.clock().nowMs() + LONGEST_RACE_MS, done);
-    return done.future();
-  }
-
-  private void finish(Runnable close, long endMs, Promise<Void> done) {
     activity.runUncounted(() -> {
-      if (isStopped) {
-        return;
-      }
-      Comparison found = read();
-      boolean isLast = !found.isRaced || host.clock().nowMs() >= endMs;
-      if (isLast) {
-        stop();
-      }
-      host.run(() -> {
-        take(isLast ? new Comparison(found.changed, null, false, found.isOfContext) : found, hasRead);
-        if (!isLast) {
-          host.clock().after(RACE_PAUSE_MS, () -> finish(close, endMs, done));
-          return;
-        } else if (found.failure != null) {
-          cannotStore.accept(found.failure.getMessage());
-        }
-        done.complete();
-      });
-      if (isLast) {
+      compareHere(false);
+      boolean isStored = !isStopped && unstorable == null;
+      if (isStored && made.closing.flushes()) {
         close.run();
-        warnIfCloseHasChanged(state.isCloseable() && found.failure == null);
+        compareHere(true);
+      }
+      stop();
+      host.run(done::complete);
+      if (isStored && !made.closing.flushes()) {
+        close.run();
+        if (made.closing.hasChangedUnforeseen(state)) {
+          host.run(() -> report.accept(ClosingCode.UNFORESEEN));
+        }
       }
     });
-  }
-
-  /** That is not stored, because {@code close()} often empties the fields or marks the instance as closed. */
-  private void warnIfCloseHasChanged(boolean canTell) {
-    try {
-      if (canTell && state.compare() != null) {
-        host.run(() -> notes.warn("its fields have changed while close() ran, which is not stored. So the next "
-            + "instance has, for example, a buffer that close() has sent and emptied. Do such work in a timer or a "
-            + "method, and mark fields transient that only close() changes"));
-      }
-    } catch (HoldfastException closedState) {
-      // A closed instance need not have a state that can be read.
-    }
+    return done.future();
   }
 }

@@ -153,7 +153,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
     Callable<Object> run = super.step(operation, target, arguments, scope);
     InstanceState own = state;
-    if (own == null) {
+    if (own == null || own.beforeLook != null) { // a WatchedCall reads that state itself
       return run;
     }
     own.ahead = null;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when the instances of one node are compared with their stored states although nothing has run on their
- * contexts. Only that finds a change by another thread. Each is compared in every round, as long as the budget of
+ * contexts. That finds a change by another thread. Each is compared in every round, as long as the budget of
  * processor time allows. Beyond that, each gets an equal share, so the largest states skip rounds first. Thread-safe.
  */
 final class IdleRounds {
@@ -94,7 +94,7 @@ final class IdleRounds {
     if (shortRounds == SHORT_ROUNDS_TO_TELL && !hasTold) {
       hasTold = true;
       log.info("The {} durable objects of this node are too large to compare each of them every second. So if another "
-          + "thread changes one that has been idle, that may be stored later. Calls, and changes on an object's own "
+          + "thread changes one that has been idle, that is noticed later. Calls, and changes on an object's own "
           + "context, are not affected", members.size());
     }
     Map<EventLoop, Queue<Member>> byLoop = new LinkedHashMap<>();

@@ -173,7 +173,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
     })));
   }
 
-  private static Object copyOf(Object result, OperationModel operation, ReferenceScope scope) {
+  static Object copyOf(Object result, OperationModel operation, ReferenceScope scope) {
     try {
       return scope.apply(() -> operation.resultValue(result));
     } catch (ResultLimit.Oversized e) {

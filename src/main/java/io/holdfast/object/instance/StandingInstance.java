@@ -1,20 +1,17 @@
 package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
-import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectDeployment;
-import io.holdfast.object.ObjectOperations;
-import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.loop.ContextActivity;
 import io.holdfast.object.loop.OperationContext;
@@ -23,7 +20,6 @@ import io.holdfast.overview.Loss;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.system.Backoff;
-import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -34,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -51,14 +48,14 @@ public final class StandingInstance extends DescribedInstance {
   /** How long an instance that has lost its place gets to finish a call, and then to close. */
   private static final long FAREWELL_MS = 5_000;
   private static final Backoff FACTORY_PAUSES = new Backoff(1_000, 30_000);
-  /** A journal that is only busy takes a change sooner. */
-  private static final long REFUSED_MS = 1_000;
   private static final long NEVER = Long.MAX_VALUE;
   /** In the origin of the calls that {@code close()} makes. Operations count from 1. */
   private static final long OF_CLOSE = 0;
 
   private final Recipes recipes;
   private final StateSize size = new StateSize();
+  private final UnstoredState unstored =
+      new UnstoredState(this, this::nextTurn, this::reportUnstored, this::releaseEvents);
   private Life life; // null while there is no instance, and none is being made
   private Promise<Void> news = Promise.promise(); // the calls that wait for an instance look again
   private Future<?> lastClosed = Future.succeededFuture();
@@ -68,10 +65,7 @@ public final class StandingInstance extends DescribedInstance {
   private Deployed failed; // null unless its latest attempt has failed
   private volatile HoldfastException failure;
   private int failures;
-  private boolean willStore;
-  private long refusedSinceMs = NEVER;
   private InstanceReferences inherited; // only between the end of an instance and the start of the next one
-  private StateBecame unstored; // a state that no call has made, while the journal lacks it
 
   /**
    * The phases of a {@link Life}. Only a serving one takes calls. A finishing one compares its state a last time.
@@ -83,9 +77,6 @@ public final class StandingInstance extends DescribedInstance {
    * </pre>
    */
   private enum Phase { STARTING, CANCELLED, SERVING, DRAINING, FINISHING, GONE }
-
-  private record Made(InstanceState state, DictValue toStore, boolean holdsThreads) {
-  }
 
   public StandingInstance(Recipes recipes) {
     this.recipes = recipes;
@@ -197,9 +188,12 @@ public final class StandingInstance extends DescribedInstance {
     private ObjectDeployment contexts;
     private InstanceReferences references;
     private ChangeWatch watch; // null if it has no state, and until it serves
+    private WatchedCall call; // the latest; null if it has no state
+    private long eventsRead; // those below tell of the state that is stored, or is to be
+    private Future<Void> caughtUp; // completes when its overdue timers have run; null until it serves
     private boolean passesListenersOn; // a call was taken back, so the next instance continues with them
     private boolean isShut; // on the context of its methods
-    private volatile Object instance; // null until the factory has returned
+    private final InstanceStart made = new InstanceStart();
     private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
     private Unknown abortion; // null unless the call that is awaited was aborted
     private volatile boolean isAbandoned; // nothing of its last call is stored
@@ -217,63 +211,43 @@ public final class StandingInstance extends DescribedInstance {
       boolean hasState = deployed.recipe.hasState();
       ContextActivity activity = hasState ? new ContextActivity() : null;
       contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), activity);
-      references = inherited != null ? inherited.of(() -> instance)
-          : newReferences(deployed.type.model(), () -> instance,
+      references = inherited != null ? inherited.of(made::instance)
+          : newReferences(deployed.type.model(), made::instance,
               hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);
+      StateBecame stored = unstored.latest();
+      boolean wasAway = stored != null && inherited == null;
       inherited = null;
-      StateBecame stored = unstored != null ? unstored : kept.whole();
-      Future<?> earlier = Future.join(deployed.closed, lastClosed);
+      if (hasState) {
+        references.holdEvents(() -> Optional.ofNullable(watch).ifPresent(ChangeWatch::plan));
+      }
+      Future<?> earlier = Future.join(deployed.closed, lastClosed, ClosingCode.read(deployed, contexts.methods()));
       lastClosed = closed.future();
       deployed.closed = lastClosed;
       Clock.Timer slow = host().clock().after(CLASS_WAIT_MS, () -> host().stateIsUnfit("its factory has not returned "
           + "for " + CLASS_WAIT_MS / 1000 + " s; look at a thread dump of this node"));
       atMost(earlier).onComplete(free -> contexts.methods().runOnContext(there -> {
-        Future<Made> made = Future.succeededFuture().map(now -> is(Phase.STARTING) ? make(stored) : null);
+        Future<Future<Void>> overdue = Future.succeededFuture().map(now -> !is(Phase.STARTING) ? null
+            : made.make(deployed, contexts.methods(), references, stored, limit(), wasAway));
         host().run(() -> {
           slow.stop();
           if (!is(Phase.STARTING)) {
             begun.tryComplete();
             end();
-          } else if (made.failed()) {
-            fail(Call.errorOf(made.cause()));
+          } else if (overdue.failed()) {
+            fail(Call.errorOf(overdue.cause()));
           } else {
-            serve(made.result(), activity);
+            serve(activity, overdue.result());
           }
         });
       }));
     }
 
-    /** On the context of its methods, so that its timers and clients end with it. */
-    private Made make(StateBecame stored) {
-      Recipe recipe = deployed.recipe;
-      instance = recipe.newInstance();
-      InstanceState own = recipe.stateOf(instance);
-      if (own == null) {
-        recipe.runHooks(instance, null);
-        return new Made(null, null, false);
-      } else if (deployed.rules.isReentrant()) {
-        throw new BadArguments(CallRules.NOT_WITH_STATE);
-      }
-      own.scope = references.scopeOfState();
-      int toOpen = Math.max(limit(), stored == null ? 0 : StateSize.toOpen(stored.state()));
-      own.limit = () -> toOpen; // also for the hooks
-      own.waysOut = ". " + StateSize.WAYS_OUT;
-      DictValue restored =
-          own.scope.apply(() -> stored == null ? own.first() : own.take(stored.version(), stored.state()));
-      recipe.runHooks(instance, own);
-      DictValue hooked = recipe.hasHooks() ? own.compare() : null;
-      own.review();
-      own.afterRead = references::stateIsRead;
-      references.stateIsRead();
-      return new Made(own, hooked != null ? hooked : restored, ChangeWatch.holdsThreads(instance.getClass()));
-    }
-
-    private void serve(Made made, ContextActivity activity) {
+    private void serve(ContextActivity activity, Future<Void> overdue) {
       state = made.state;
       if (made.toStore != null) {
-        unstored = new StateBecame(state.version(), made.toStore);
+        unstored.set(new StateBecame(state.version(), made.toStore));
       }
-      adopt(instance, contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
+      adopt(made.instance(), contexts.methods().isEventLoopContext() ? MethodThread.EVENT_LOOP : MethodThread.WORKER,
           references);
       following(deployed.rules);
       become(deployed.type.model(), contexts.methods());
@@ -282,18 +256,20 @@ public final class StandingInstance extends DescribedInstance {
       waitEndMs = NEVER;
       host().stateIsUnfit(null);
       if (state != null) {
-        measure(unstored != null ? unstored : kept.whole());
+        measure(unstored.latest());
         state.limit = () -> Math.max(limit(), size.bytes());
         state.limitWithoutCall = () -> StateSize.limitWithoutCall(limit(), host().journal());
         deployed.notes.tellFields(state);
-        watch = new ChangeWatch(host(), state, activity, recipes.rounds, deployed.notes, this::found,
-            StandingInstance.this::reportUnstored);
-        watch.start(made.holdsThreads);
+        watch = new ChangeWatch(host(), made, activity, references, recipes.rounds, deployed.notes, this::found);
+        eventsRead = made.eventsRead;
+        watch.start();
       }
       phase.set(Phase.SERVING);
       begun.complete();
-      storeSoon();
+      unstored.storeSoon();
+      caughtUp = overdue;
       tellCalls();
+      overdue.onComplete(ran -> host().run(StandingInstance.this::tellCalls));
       if (state != null && size.isNear(limit())) {
         nextTurn(() -> { }); // only the end of a turn tells the overview
       }
@@ -318,12 +294,40 @@ public final class StandingInstance extends DescribedInstance {
       end();
     }
 
-    /** Takes what the instance has changed without a call. */
-    private void found(DictValue changed) {
-      if (!is(Phase.GONE) && changed != null) {
-        unstored = new StateBecame(state.version(), changed);
+    /** Takes what the watch has found outside a call. */
+    private void found() {
+      ChangeWatch.News news = is(Phase.GONE) ? null : watch.takeNews();
+      if (news == null) {
+        return;
       }
-      storeSoon();
+      if (news.state() != null) {
+        unstored.set(new StateBecame(state.version(), news.state()));
+      }
+      eventsRead = Math.max(eventsRead, news.eventsBelow());
+      unstored.storeSoon();
+      if (news.trouble() != null) {
+        reportUnstored(news.trouble());
+      }
+      if (watch.fault() != null && is(Phase.SERVING)) {
+        giveUp(watch.fault());
+      }
+    }
+
+    /** Another thread would change the next instance as well, so none is made until the class is deployed again. */
+    private void giveUp(ChangeWatch.Fault fault) {
+      references.keepEvents(eventsRead);
+      if (fault.isFinal()) {
+        failed = deployed;
+        failure = fault.why();
+        waitEndMs = host().clock().nowMs();
+        host().stateIsUnfit(failure.getMessage());
+        abandon();
+      } else {
+        stateIsLost(fault.why());
+      }
+      if (running.isEmpty()) {
+        host().run(this::close);
+      }
     }
 
     /** It takes no more calls. On any thread, and perhaps long after it has left. Returns whether it still served. */
@@ -370,7 +374,7 @@ public final class StandingInstance extends DescribedInstance {
     void close() {
       if (is(Phase.DRAINING) && watch != null && !watch.isStopped() && whyEnded() == null) {
         phase.set(Phase.FINISHING);
-        Future<Void> compared = watch.finish(this::shut);
+        Future<Void> compared = watch.finish(() -> shut(true), StandingInstance.this::reportUnstored);
         atMost(compared).onComplete(over -> finished(compared.isComplete()));
       } else if (is(Phase.DRAINING) || is(Phase.FINISHING) && whyEnded() != null) {
         end();
@@ -381,7 +385,7 @@ public final class StandingInstance extends DescribedInstance {
       if (is(Phase.GONE)) {
         return;
       }
-      String refusal = unstored == null ? null : host().journal().refusal(false);
+      String refusal = unstored.refusal();
       if (!isCompared) {
         reportUnstored("its context was busy for " + FAREWELL_MS / 1000 + " s when it ended; let its handlers return");
       } else if (refusal != null) {
@@ -411,6 +415,7 @@ public final class StandingInstance extends DescribedInstance {
     /** Releases the instance, and closes it. */
     private void end() {
       boolean wasCompared = is(Phase.FINISHING);
+      boolean isDropped = whyEnded() instanceof ObjectGone;
       boolean hasHeir = passesListenersOn && wanted() == deployed;
       inherited = hasHeir ? references : null;
       release();
@@ -418,7 +423,7 @@ public final class StandingInstance extends DescribedInstance {
         references.end(whyEnded());
       }
       lastDisposed = Future.future(done -> contexts.methods().runOnContext(there -> {
-        shut();
+        shut(isDropped);
         done.complete();
       }));
       // A call that waited for this instance has held up the turn that stores the last change. Both have run by then.
@@ -427,12 +432,12 @@ public final class StandingInstance extends DescribedInstance {
     }
 
     /** On the context of its methods. The last comparison may have done it already. */
-    private void shut() {
+    private void shut(boolean mayFlush) {
       if (!isShut) {
         isShut = true;
         Origin origin = Origin.of(objectName(), ownReference().incarnation(), OF_CLOSE, null);
         Runnable leave = new OperationContext(contexts.methods(), origin, "close", null).enter();
-        PlainObject.close(objectName(), instance);
+        made.close(objectName(), mayFlush);
         leave.run();
         contexts.close(Future::succeededFuture);
       }
@@ -477,7 +482,7 @@ public final class StandingInstance extends DescribedInstance {
 
   @Override
   protected void prepare(Call call) {
-    if (serves() || !needsClass(call)) {
+    if (serves() && life.caughtUp.isComplete() || !ClassCalls.needsClass(call)) {
       super.prepare(call);
       return;
     }
@@ -488,8 +493,7 @@ public final class StandingInstance extends DescribedInstance {
         || recipes.runner().isOfferedElsewhere(objectName()))) {
       Clock.Timer end = host().clock().after(isComing ? CLASS_WAIT_MS : waitEndMs - nowMs, this::tellCalls);
       throw holdUntil(news.future().onComplete(told -> end.stop()));
-    } else if (!call.operation().equals(CommonNames.DESCRIBE) || CommonNames.mayMeanMethod(call.data())
-        && call.arguments().overload() != null) {
+    } else if (!ClassCalls.isDescription(call)) {
       String why = failed != null || failures > 0 ? failure.getMessage() : "it is not deployed at "
           + recipes.runner().node() + "; deploy its SharedVerticle on every node, or remove its data with "
           + "'holdfast call NAME drop'";
@@ -498,28 +502,15 @@ public final class StandingInstance extends DescribedInstance {
     }
   }
 
-  /** A description lists the methods of the class. */
-  private static boolean needsClass(Call call) {
-    String operation = call.operation();
-    return operation.equals(CommonNames.DESCRIBE) || operation.equals(CommonNames.CANCEL)
-        && CommonNames.mayMeanMethod(call.data())
-        || call.arguments().overload() != null && !CommonNames.OF_HOST.equals(call.arguments().overload())
-        || ObjectOperations.MODEL.find(operation) == null && !operation.equals(ObjectRuntime.RECEIVED);
-  }
-
   private void tellCalls() {
     Promise<Void> told = news;
     news = Promise.promise();
     told.complete();
   }
 
-  private void storeSoon() {
-    if (unstored != null && !willStore) {
-      willStore = true;
-      nextTurn(() -> {
-        willStore = false;
-        catchUp();
-      });
+  private void releaseEvents() {
+    if (life != null && life.watch != null) {
+      life.references.eventsAreStored(life.eventsRead);
     }
   }
 
@@ -531,16 +522,7 @@ public final class StandingInstance extends DescribedInstance {
   /** Before the first call, because a state may begin with a random value that a read would show. */
   @Override
   protected void catchUp() {
-    String refusal = unstored == null ? null : host().journal().refusal(false);
-    if (refusal != null) {
-      refusedSinceMs = Math.min(refusedSinceMs, host().clock().nowMs());
-      if (host().clock().nowMs() - refusedSinceMs >= REFUSED_MS) {
-        refusedSinceMs = NEVER;
-        reportUnstored("the journal refuses it: " + refusal);
-      }
-    } else if (unstored != null) {
-      store(unstored);
-    }
+    unstored.tryToStore();
   }
 
   @Override
@@ -570,18 +552,16 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   protected void apply(StateFact fact) {
     super.apply(fact);
-    unstored = null;
-    refusedSinceMs = NEVER;
+    unstored.set(null);
   }
 
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
     Life own = life;
-    if (!onWorker && mayBeRefused(operation)) {
-      own.watch.compareBeforeWrite();
-    }
-    Object result = own.watch == null || operation.reads() ? super.perform(operation, arguments)
-        : own.watch.write(() -> super.perform(operation, arguments), () -> own.abortion != null);
+    own.call = own.watch == null ? null
+        : new WatchedCall(own.watch, operation, own.references.scopeOf(running()), size.bytes());
+    Object result = own.call == null || onWorker ? super.perform(operation, arguments)
+        : own.call.runOnLoop(() -> super.perform(operation, arguments));
     if (state != null && operation.plain().returnsReference()) {
       result = result instanceof Future<?> later ? later.map(awaited -> withoutChild(own, operation, awaited))
           : withoutChild(own, operation, result);
@@ -598,18 +578,15 @@ public final class StandingInstance extends DescribedInstance {
   @Override
   Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
     Callable<Object> run = super.step(operation, target, arguments, scope);
-    ChangeWatch watch = life.watch;
-    Runnable first = mayBeRefused(operation) ? watch::compareBeforeWrite
-        : watch != null && operation.reads() ? watch::readRuns : null;
-    return first == null ? run : () -> {
-      first.run();
-      return run.call();
-    };
+    WatchedCall call = life.call;
+    return call == null ? run : () -> call.runOnWorker(run);
   }
 
-  /** Comparing before every call would read each state twice, so only a nearly full object does. */
-  private boolean mayBeRefused(OperationModel operation) {
-    return life.watch != null && !operation.reads() && size.isNear(limit());
+  @Override
+  Function<Future<?>, Future<Object>> afterFuture(OperationModel operation) {
+    WatchedCall call = life.call;
+    return call == null ? super.afterFuture(operation)
+        : later -> later.transform(done -> host().runOnWorker(() -> call.endWith(done)).compose(outcome -> outcome));
   }
 
   private static Object withoutChild(Life own, OperationModel operation, Object result) {
@@ -656,17 +633,14 @@ public final class StandingInstance extends DescribedInstance {
     if (refused != null) { // only now: a new instance for each thread that hangs would use up the worker pool
       own.abandon();
     }
-    if (!operation.reads() && state != null && !own.isAbandoned) {
-      keepAnswer();
-      if (unstored != null) { // the look has compared with that state, so the answer depends on it
-        store(unstored);
-      }
-      refused = super.ran(operation);
-    } else if (!operation.reads()) {
-      running().markFacts();
-    }
     if (own.watch != null) {
-      own.watch.callEnds(operation.reads(), own.isAbandoned);
+      own.found();
+      HoldfastException ofState = own.isAbandoned ? own.call.refusal() : storeCall(own, operation);
+      refused = refused != null ? refused : ofState;
+      own.call.ended(own.isAbandoned);
+    }
+    if (!operation.reads() && (own.watch == null || own.isAbandoned && own.call.hasRun())) {
+      running().markFacts();
     }
     if (own.isAbandoned && (own.watch == null || own.watch.isStopped())) { // so that no event of the call leaves
       references = null;
@@ -675,6 +649,30 @@ public final class StandingInstance extends DescribedInstance {
     if (!own.is(Phase.SERVING) && own.running.isEmpty()) {
       host().run(own::close); // the result is read first, and may be a part of the instance
     }
+    return refused;
+  }
+
+  /** Commits what the answer depends on. Returns why the call fails; null if it does not. */
+  private HoldfastException storeCall(Life own, OperationModel operation) {
+    HoldfastException refused = own.call.refusal();
+    own.references.keepEvents(own.eventsRead);
+    if (own.call.isTakenBack()) {
+      stateIsLost(refused);
+    }
+    if (operation.reads() || !own.call.hasRun()) {
+      besideCall(this::catchUp);
+      String refusal = unstored.refusal();
+      return refused != null || refusal == null ? refused : new Unavailable("'" + objectName() + "' has changed, and "
+          + "cannot show that before it is stored: " + refusal);
+    }
+    keepAnswer();
+    unstored.store(); // the look has compared with that state, so the answer depends on it
+    if (refused == null) {
+      refused = super.ran(operation);
+      own.eventsRead = refused == null ? own.call.eventsRead() : own.eventsRead;
+    }
+    running().markFacts();
+    releaseEvents();
     return refused;
   }
 
@@ -701,9 +699,6 @@ public final class StandingInstance extends DescribedInstance {
     }
     if (state != null && !state.leftOut().isEmpty()) {
       details.accept("not_stored", Value.from(List.copyOf(state.leftOut())));
-    }
-    if (deployed != null) {
-      deployed.notes.describe(details);
     }
   }
 }

@@ -38,7 +38,10 @@ public final class StateSize {
         : Math.min(LARGEST, limits.getDurableBytes());
   }
 
-  /** A timer cannot be refused: it has had its effects, and would have them again. So it may add a quarter. */
+  /**
+   * A timer cannot be refused: it has had its effects, and would have them again. So it may add a quarter.
+   * Beyond that, calls are refused until the state fits.
+   */
   static int limitWithoutCall(int limit, Journal journal) {
     return journal.protocol() < StateEdited.PROTOCOL ? limit : Math.min(LARGEST, limit + limit / 4);
   }

@@ -10,6 +10,7 @@
  * </ul>
  *
  * <p>A {@code ChangeWatch} finds what a standing instance changes without a call. It learns of handlers from {@code
- * ContextActivity}, and of other threads by comparing the state in the {@code IdleRounds}.
+ * ContextActivity}, and of other threads by comparing the state in the {@code IdleRounds}. A {@code WatchedCall} checks
+ * what one call finds and leaves. {@code ForeignThreads} and {@code ClosingCode} refuse what the code of a class shows.
  */
 package io.holdfast.object.instance;

@@ -33,6 +33,7 @@ public final class ContextActivity {
 
   private final AtomicInteger unseen = new AtomicInteger(); // handlers since the latest look
   private final AtomicInteger unfinished = new AtomicInteger(); // handlers that are counted when they end
+  private final AtomicInteger blocking = new AtomicInteger(); // from when it is submitted until it ends
   private volatile Runnable listener = () -> { };
   private ContextInternal context;
   private Executor quiet;
@@ -49,9 +50,9 @@ public final class ContextActivity {
       quiet = executor instanceof OnWorkers workers ? workers::executeUncounted : plain.executor();
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownVersion) {
       if (!HAS_WARNED.getAndSet(true)) {
-        log.warn("Holdfast cannot watch the contexts of this Vert.x ({}), so what the timers of a durable object "
-            + "change is stored within a second, not at once. Use a supported version of Vert.x, on the class path",
-            unknownVersion.toString());
+        log.warn("Holdfast cannot watch the contexts of this Vert.x ({}), so a durable object reads its whole "
+            + "state before each call, and does not notice other threads. Use a supported version of Vert.x, on the "
+            + "class path", unknownVersion.toString());
       }
       context = plain;
       quiet = plain.executor();
@@ -113,6 +114,11 @@ public final class ContextActivity {
   /** False if it is certain that nothing has run on the context since {@link #takeUnseen}. */
   public boolean mayHaveRun() {
     return isBlind || unfinished.get() > 0 || hasUnseen();
+  }
+
+  /** Whether blocking code has been submitted and not ended. It runs beside the context's other handlers. */
+  public boolean hasBlockingCode() {
+    return isBlind || blocking.get() > 0;
   }
 
   public ContextInternal context() {
@@ -231,6 +237,7 @@ public final class ContextActivity {
 
     @Override
     public Q enqueue() {
+      blocking.incrementAndGet();
       return metrics.enqueue();
     }
 
@@ -249,6 +256,7 @@ public final class ContextActivity {
     public void end(T running) {
       metrics.end(running);
       finished();
+      blocking.decrementAndGet();
     }
   }
 }

@@ -175,6 +175,10 @@ public class InstanceHandlers extends CloseFuture {
       own.shutdownNow();
     }
     all().forEach(hook -> hook.close(Promise.promise()));
+    ContextInternal near = usesFutureTimers ? ContextInternal.current() : null;
+    if (near != null) {
+      VertxTimers.cancelFutures(near.nettyEventLoop(), its -> of(its) == this);
+    }
   }
 
   @Override

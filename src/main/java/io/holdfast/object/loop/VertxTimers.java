@@ -63,14 +63,25 @@ final class VertxTimers {
    */
   static boolean hasFuture(ContextInternal near, Predicate<ContextInternal> filter) {
     EventLoop loop = near.nettyEventLoop();
-    if (!loop.inEventLoop()) {
-      return CompletableFuture.supplyAsync(() -> hasFuture(near, filter), loop).join();
+    return loop.inEventLoop() ? futures(loop, filter).findAny().isPresent()
+        : CompletableFuture.supplyAsync(() -> hasFuture(near, filter), loop).join();
+  }
+
+  /** Cancels those timers, at once if this is their event loop. */
+  static void cancelFutures(EventLoop loop, Predicate<ContextInternal> filter) {
+    if (loop.inEventLoop()) {
+      futures(loop, filter).toList().forEach(Timer::cancel);
+    } else if (!loop.isShuttingDown()) {
+      loop.execute(() -> cancelFutures(loop, filter));
     }
+  }
+
+  private static Stream<Timer> futures(EventLoop loop, Predicate<ContextInternal> filter) {
     return loop instanceof AbstractScheduledEventExecutor
         && read(AbstractScheduledEventExecutor.class, "scheduledTaskQueue", loop) instanceof Collection<?> planned
-        && planned.stream().map(task -> read(DefaultPromise.class, "listener", task))
-            .anyMatch(each -> each instanceof Timer && each instanceof FutureInternal<?> timer && !timer.isComplete()
-                && filter.test(timer.context()));
+        ? planned.stream().map(task -> read(DefaultPromise.class, "listener", task))
+            .filter(each -> each instanceof Timer && each instanceof FutureInternal<?> timer && !timer.isComplete()
+                && filter.test(timer.context())).map(Timer.class::cast) : Stream.empty();
   }
 
   private static Object read(Class<?> declaring, String name, Object owner) {

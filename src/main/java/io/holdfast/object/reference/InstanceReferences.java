@@ -267,9 +267,28 @@ public final class InstanceReferences {
     listeners.takeBack();
   }
 
-  /** The state has all changes so far, so no later call can take back one that an event has told of. */
-  public void stateIsRead() {
-    listeners.stateIsRead();
+  /**
+   * From now on, an event leaves only after {@link #eventsAreStored}.
+   *
+   * @param askToStore runs on the object's context when events wait for that
+   */
+  public void holdEvents(Runnable askToStore) {
+    listeners.holdEvents(askToStore);
+  }
+
+  /** The number of the next event. Callable from any thread. */
+  public long eventsSoFar() {
+    return listeners.eventsSoFar();
+  }
+
+  /** The turns so far have the state of which the events below this number tell. */
+  public void eventsAreStored(long below) {
+    listeners.eventsAreStored(below);
+  }
+
+  /** If the running call is taken back, so are the events from this number on, whoever has sent them. */
+  public void keepEvents(long below) {
+    listeners.keepEvents(below);
   }
 
   /** The instance ends because a call was taken back. Its listeners miss nothing, if {@link #of} follows. */

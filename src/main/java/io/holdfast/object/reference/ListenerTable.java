@@ -53,8 +53,8 @@ final class ListenerTable {
   private Set<Mailbox> withNews = new LinkedHashSet<>();
   private long nextNumber;
   private long firstOfCall;
-  private long readBelow; // the events below this number tell of changes that the state has
-  private boolean hasUntrueEvents; // the instance before this one has told of changes that were taken back
+  private long storedBelow = Long.MAX_VALUE; // the events from this number on wait until the state is stored
+  private Runnable askToStore; // null unless events wait for that
   private long dropped; // since the operator was told
   private int pruneAt = FEWEST_TO_PRUNE;
   private boolean willRelease;
@@ -112,7 +112,7 @@ final class ListenerTable {
       listener.restored();
       mailbox.registered.get(id).additions = 1;
     }
-    if (isNew || isInherited && hasUntrueEvents) {
+    if (isNew) {
       add(listener, EventContent.GAP);
     }
     return listener;
@@ -233,6 +233,10 @@ final class ListenerTable {
       shedSlowest();
     }
     withNews.add(mailbox);
+    releaseSoon();
+  }
+
+  private void releaseSoon() {
     if (!willRelease) {
       willRelease = true;
       owner.host().run(this::release);
@@ -258,8 +262,25 @@ final class ListenerTable {
     withNews.forEach(each -> each.takeBack(firstOfCall));
   }
 
-  synchronized void stateIsRead() {
-    readBelow = nextNumber;
+  synchronized void holdEvents(Runnable ask) {
+    storedBelow = askToStore == null ? 0 : storedBelow;
+    askToStore = ask;
+  }
+
+  synchronized long eventsSoFar() {
+    sealedBelow = nextNumber;
+    return nextNumber;
+  }
+
+  synchronized void eventsAreStored(long below) {
+    if (below > storedBelow) {
+      storedBelow = below;
+      releaseSoon();
+    }
+  }
+
+  synchronized void keepEvents(long below) {
+    firstOfCall = below;
   }
 
   /**
@@ -269,11 +290,9 @@ final class ListenerTable {
   void leaveInstance() {
     List<Mailbox> all;
     synchronized (this) {
-      hasUntrueEvents = readBelow < firstOfCall;
       all = List.copyOf(mailboxes.values());
       all.forEach(each -> each.registered.values().forEach(Mailbox.Registration::leaveInstance));
       takeBack(); // again, because another thread may have sent more
-      stateIsRead();
     }
     all.forEach(Mailbox::restart);
   }
@@ -284,8 +303,10 @@ final class ListenerTable {
     long below;
     long lost;
     boolean isEarly;
+    Runnable ask;
     synchronized (this) {
-      below = owner.isInCall() ? firstOfCall : nextNumber;
+      ask = askToStore;
+      below = ask != null ? storedBelow : owner.isInCall() ? firstOfCall : nextNumber;
       isEarly = below < nextNumber;
       sealedBelow = Math.max(sealedBelow, below);
       due = withNews;
@@ -304,7 +325,9 @@ final class ListenerTable {
       }
       due.forEach(Mailbox::deliver);
     });
-    if (isEarly && !awaitsTurn) {
+    if (isEarly && ask != null) {
+      ask.run();
+    } else if (isEarly && !awaitsTurn) {
       awaitsTurn = true;
       owner.afterTurns(() -> {
         awaitsTurn = false;

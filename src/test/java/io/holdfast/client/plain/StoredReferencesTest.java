@@ -23,6 +23,7 @@ import io.holdfast.kit.Closing;
 import io.holdfast.model.StateForm;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.beans.PropertyChangeListener;
@@ -75,6 +76,7 @@ class StoredReferencesTest {
     Ear ear;
     String ballast = "";
     int sold;
+    final Context context = Vertx.currentContext();
     private final PropertyChangeSupport changes = new PropertyChangeSupport(this);
     private final transient List<Consumer<String>> forNow = new ArrayList<>();
 
@@ -164,6 +166,7 @@ class StoredReferencesTest {
   @Closing
   private final Vertx vertx = Vertx.vertx();
   private final AtomicBoolean factoryFails = new AtomicBoolean();
+  private volatile Shop active;
   private boolean hasForm;
   private CuttingProxy network;
   private SharedObjects client;
@@ -190,8 +193,8 @@ class StoredReferencesTest {
           if (factoryFails.getAndSet(false)) {
             throw new IllegalStateException("not now");
           }
-          return new Shop();
-        })));
+          return active = new Shop();
+        }).afterRestore(Shop.class, restored -> { }).without("forNow")));
     await(ofHost.deployVerticle(SharedVerticle.durable("ear", Eardrum.class, Eardrum::new)));
     return await(Bridge.start(await(Host.start(ofHost, new HostOptions().setData(data))),
         new BridgeOptions(WithHost.KEY).setAddress("127.0.0.1", 0))).port();
@@ -302,15 +305,17 @@ class StoredReferencesTest {
   }
 
   @Test
-  void listenersAreToldWhenTheChangeOfATimerIsTakenBack() {
+  void listenersHearOfATimersChangeOnlyWhenItCanBeStored() {
     start(false);
     await(shop.listen(heard::add));
-    shop.spoilLater();
-    heard.expect("spoilt");
+    await(shop.spoilLater());
     until("the change is found", () -> !await(client.host().overview()).stuck().isEmpty());
     assertThat(failureOf(shop.sell("jam"))).isInstanceOf(TooLarge.class);
-    assertThat(await(shop.sell("tea"))).isEqualTo(1);
-    heard.expect(MISSED, "tea");
+    heard.add("nothing so far");
+    active.context.runOnContext(there -> active.ballast = "");
+    heard.expect("nothing so far", "spoilt");
+    assertThat(await(shop.sell("tea"))).isEqualTo(2);
+    heard.expect("tea");
   }
 
   @Test
