@@ -189,8 +189,8 @@ class HouseRulesTest {
   void onlyCodeOfUsersRunsOnThePoolsOfVertx() throws IOException {
     assertThat(classesWith("executeBlocking\\w*\\(|::executeBlocking|blockingHandler\\(|\\.fileSystem\\(\\)"
         + "|[wW]orkerPool\\(\\)|commonPool\\(|parallelStream\\(")).as("use OwnThreads")
-        .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ContextActivity", "ObjectDeployment",
-            "ObjectVerticle", "PerKeyClass", "InstanceLife", "KitInstance");
+        .containsExactlyInAnyOrder("Actors", "ContextActivity", "ObjectVerticle", "ObjectWorkers", "SpareWorkers",
+            "Recipe", "KitInstance");
   }
 
   /** The exceptions read what older versions or other libraries say, or which object an error is about. */

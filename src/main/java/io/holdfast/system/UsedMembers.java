@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,15 +32,24 @@ public final class UsedMembers {
   private static final int INTERFACE_METHOD = 11;
   private static final int METHOD_HANDLE = 15;
   private static final int METHOD_TYPE = 16;
+  private static final int CALL_SITE = 18;
   private static final int HEADER_BYTES = 8;
 
   // The instructions from getstatic to invokeinterface name a member.
   private static final int GET_STATIC = 0xb2;
   private static final int PUT_FIELD = 0xb5;
   private static final int INVOKE_INTERFACE = 0xb9;
+  private static final int INVOKE_DYNAMIC = 0xba;
+  private static final int POP = 0x57;
 
-  /** Each by its place in the constant pool. */
-  private record Uses(Map<Integer, String> members, Map<Integer, String> classes, String[] texts) {
+  /**
+   * Each by its place in the constant pool.
+   *
+   * @param handles the member of each method handle
+   * @param callSites the number of the bootstrap method of each
+   */
+  private record Uses(Map<Integer, String> members, Map<Integer, String> classes, String[] texts,
+      Map<Integer, String> handles, Map<Integer, Integer> callSites) {
   }
 
   /**
@@ -48,8 +58,10 @@ public final class UsedMembers {
    * @param method its name and descriptor, joined
    * @param members as in {@link #ofAllClasses}; it may list too many, because operands are not told from instructions
    * @param uses the same members, with their places
+   * @param lambdas the places that make a lambda or a method reference, each with the method that has its code
    */
-  public record MethodBody(String method, Set<String> members, List<MemberUse> uses, List<CatchClause> catches) {
+  public record MethodBody(String method, Set<String> members, List<MemberUse> uses, List<MemberUse> lambdas,
+      List<CatchClause> catches) {
   }
 
   /**
@@ -57,8 +69,9 @@ public final class UsedMembers {
    *
    * @param line of the source; -1 if the file has no line numbers
    * @param assigns whether it sets an instance field
+   * @param isDropped whether the next instruction discards its result
    */
-  public record MemberUse(int at, int line, String member, boolean assigns) {
+  public record MemberUse(int at, int line, String member, boolean assigns, boolean isDropped) {
   }
 
   /** The class of exceptions that is caught for the instructions in a range, which excludes its end. */
@@ -96,30 +109,53 @@ public final class UsedMembers {
       Uses pool = read(in);
       in.skipNBytes(3 * Short.BYTES); // flags, class and superclass
       in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // interfaces
-      bodies(in, pool); // the fields have the same layout
-      return bodies(in, pool);
+      codeOfMembers(in, pool); // the fields have the same layout
+      Map<String, ByteBuffer> code = codeOfMembers(in, pool);
+      Map<Integer, String> lambdas = lambdas(attributes(in, pool).get("BootstrapMethods"), pool);
+      return code.entrySet().stream().map(each -> body(each.getKey(), each.getValue(), pool, lambdas)).toList();
     } catch (IOException | IndexOutOfBoundsException unknownFormat) {
       return List.of();
     }
   }
 
-  private static List<MethodBody> bodies(DataInputStream in, Uses pool) throws IOException {
-    List<MethodBody> all = new ArrayList<>();
+  private static Map<String, ByteBuffer> codeOfMembers(DataInputStream in, Uses pool) throws IOException {
+    Map<String, ByteBuffer> all = new LinkedHashMap<>();
     for (int members = in.readUnsignedShort(); members > 0; members--) {
       in.skipNBytes(Short.BYTES); // flags
       String name = pool.texts[in.readUnsignedShort()] + pool.texts[in.readUnsignedShort()];
-      for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-        String attribute = pool.texts[in.readUnsignedShort()];
-        ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-        if (attribute.equals("Code")) {
-          all.add(body(name, content, pool));
+      ByteBuffer code = attributes(in, pool).get("Code");
+      if (code != null) {
+        all.put(name, code);
+      }
+    }
+    return all;
+  }
+
+  private static Map<String, ByteBuffer> attributes(DataInputStream in, Uses pool) throws IOException {
+    Map<String, ByteBuffer> all = new HashMap<>();
+    for (int left = in.readUnsignedShort(); left > 0; left--) {
+      all.put(pool.texts[in.readUnsignedShort()], ByteBuffer.wrap(in.readNBytes(in.readInt())));
+    }
+    return all;
+  }
+
+  /** Returns the code of each lambda, by the number of its bootstrap method. The attribute may be null. */
+  private static Map<Integer, String> lambdas(ByteBuffer bootstraps, Uses pool) {
+    Map<Integer, String> all = new HashMap<>();
+    int count = bootstraps == null ? 0 : bootstraps.getChar();
+    for (int number = 0; number < count; number++) {
+      boolean isLambda = pool.handles.get((int) bootstraps.getChar()).startsWith("java/lang/invoke/LambdaMetafactory.");
+      for (int left = bootstraps.getChar(); left > 0; left--) {
+        String handle = pool.handles.get((int) bootstraps.getChar());
+        if (isLambda && handle != null) {
+          all.put(number, handle);
         }
       }
     }
     return all;
   }
 
-  private static MethodBody body(String name, ByteBuffer code, Uses pool) {
+  private static MethodBody body(String name, ByteBuffer code, Uses pool, Map<Integer, String> codeOfLambdas) {
     int end = code.position(2 * Short.BYTES).getInt() + code.position(); // after the sizes of the stack and the frame
     int start = code.position();
     List<CatchClause> catches = new ArrayList<>();
@@ -133,9 +169,16 @@ public final class UsedMembers {
     List<MemberUse> uses = IntStream.range(start, end - Short.BYTES)
         .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
         .mapToObj(at -> new MemberUse(at - start, lines.floorEntry(at - start).getValue(),
-            pool.members.get((int) code.getChar(at + 1)), code.get(at) == (byte) PUT_FIELD))
+            pool.members.get((int) code.getChar(at + 1)), code.get(at) == (byte) PUT_FIELD,
+            code.get(at + (code.get(at) == (byte) INVOKE_INTERFACE ? 5 : 3)) == POP))
         .filter(use -> use.member != null).toList();
-    return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, catches);
+    List<MemberUse> lambdas = IntStream.range(start, end - Integer.BYTES)
+        .filter(at -> code.get(at) == (byte) INVOKE_DYNAMIC && code.getChar(at + 3) == 0)
+        .mapToObj(at -> new MemberUse(at - start, lines.floorEntry(at - start).getValue(),
+            codeOfLambdas.get(pool.callSites.get((int) code.getChar(at + 1))), false, false))
+        .filter(use -> use.member != null).toList();
+    return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, lambdas,
+        catches);
   }
 
   /** Reads the attributes of the code. Returns each line by the place of its first instruction. */
@@ -166,13 +209,19 @@ public final class UsedMembers {
     int[] second = new int[count];
     List<Integer> members = new ArrayList<>();
     List<Integer> classes = new ArrayList<>();
+    List<Integer> handles = new ArrayList<>();
+    Map<Integer, Integer> callSites = new HashMap<>();
     for (int i = 1; i < count; i++) {
       int tag = in.readUnsignedByte();
       switch (tag) {
         case TEXT -> texts[i] = in.readUTF();
         case CLASS -> first[i] = in.readUnsignedShort();
         case STRING, METHOD_TYPE -> in.skipNBytes(2);
-        case METHOD_HANDLE -> in.skipNBytes(3);
+        case METHOD_HANDLE -> {
+          in.skipNBytes(1); // its kind
+          first[i] = in.readUnsignedShort();
+          handles.add(i);
+        }
         case LONG, DOUBLE -> {
           in.skipNBytes(Long.BYTES);
           i++; // these take two places
@@ -186,12 +235,15 @@ public final class UsedMembers {
         members.add(i);
       } else if (tag == CLASS) {
         classes.add(i);
+      } else if (tag == CALL_SITE) {
+        callSites.put(i, first[i]);
       }
     }
-    Uses pool = new Uses(new HashMap<>(), new TreeMap<>(), texts);
+    Uses pool = new Uses(new HashMap<>(), new TreeMap<>(), texts, new HashMap<>(), callSites);
     members.forEach(each -> pool.members.put(each,
         texts[first[first[each]]] + "." + texts[first[second[each]]] + texts[second[second[each]]]));
     classes.forEach(each -> pool.classes.put(each, texts[first[each]]));
+    handles.forEach(each -> pool.handles.put(each, pool.members.get(first[each])));
     return pool;
   }
 }

@@ -26,7 +26,7 @@ final class InstanceLife {
   final ContextInternal context;
   final boolean isOnLoop;
   final ProxyScope scope;
-  /** A state that no call has made, while the actor lacks it; else null. */
+  /** The state that a restore has made, with its new fields, while the actor lacks it; else null. */
   final AtomicReference<StateSet> unstored;
   /** The call that has begun and not ended; else null. Set on the actor's loop. */
   volatile PerKeyTurn turn;
@@ -35,11 +35,10 @@ final class InstanceLife {
   private final OwnHandlers handlers; // null without a deployment
   private final Promise<Void> retired = Promise.promise();
   private boolean isRetiring; // on the actor's loop
-  private volatile boolean isWatched;
   // on its context
   private KeyedInstance instance; // null until the factory has returned
   private boolean isIntact; // it has the state that was last read, unless something has changed it outside a call
-  private boolean hasChangedOutsideCall;
+  private boolean isWatched;
   private DictValue first; // the state of a key that has none stored
 
   InstanceLife(PerKeyClass type, ActorSite home, StateSet unstored) {
@@ -71,10 +70,6 @@ final class InstanceLife {
     return CallbackOrder.afterCallbacks(returned, this::execute);
   }
 
-  boolean isWatched() {
-    return isWatched;
-  }
-
   // ---------------------------------------------------------------- on its context
 
   Object target() {
@@ -83,11 +78,13 @@ final class InstanceLife {
 
   /** Returns the instance for a call. @param stored null if the key has no state */
   Object begin(StateSet stored, boolean reads) {
+    if (isWatched && !reads && hasStrayChange()) { // a read is checked at its end
+      throw type.changedOutsideCall(home.name());
+    }
+    type.requireNoLostChange(home.name());
     if (instance == null) {
       StateSet carried = unstored.get();
       make(carried != null ? carried : stored);
-    } else if (isWatched) {
-      lookForChange();
     }
     isIntact = reads;
     return instance.instance();
@@ -156,30 +153,22 @@ final class InstanceLife {
     return Arrays.equals(ValueJson.toBytes(state), ValueJson.toBytes(withSpare(KeyedInstance::begin)));
   }
 
-  /** Notes a change that no call has made, as {@link #unstored}. */
-  void lookForChange() {
-    try {
-      DictValue changed = instance != null && isIntact ? instance.changedWithoutCall() : null;
-      if (changed == null) {
-        return;
-      }
-      first = null;
-      unstored.set(stateOf(instance, changed));
-    } catch (HoldfastException unread) {
-      // Another thread may be in the middle of its change. If the state stays so, the next call that writes fails.
+  /** Whether the instance has changed although no call has run that may write. Then it must get no further call. */
+  boolean hasStrayChange() {
+    if (!isIntact) {
+      return false;
     }
-    hasChangedOutsideCall = true;
-    type.changedOutsideCall(false);
+    try {
+      isIntact = instance.changedWithoutCall() == null;
+    } catch (HoldfastException halfChanged) {
+      isIntact = false;
+    }
+    return !isIntact;
   }
 
   private void close(boolean looks) {
-    try {
-      if (looks && instance != null && isIntact
-          && (hasChangedOutsideCall && unstored.get() != null || instance.changedWithoutCall() != null)) {
-        type.changedOutsideCall(true);
-      }
-    } catch (HoldfastException halfChanged) {
-      type.changedOutsideCall(true);
+    if (looks && hasStrayChange()) {
+      type.leftWithChange(home.name());
     }
     isIntact = false;
     if (instance != null) {
@@ -204,7 +193,6 @@ final class InstanceLife {
       return;
     }
     isRetiring = true;
-    isWatched = false;
     if (!type.lives.contains(this)) {
       retired.tryComplete();
     } else if (!isOnLoop) {

@@ -8,6 +8,7 @@ import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.model.Call;
 import io.holdfast.model.StateModel;
@@ -48,6 +49,9 @@ public final class PerKeyClass implements ActorClass {
   private static final long FAREWELL_MS = 5_000;
   /** So many instances are watched in any case, which includes all that a developer tries. */
   private static final int FIRST_INSTANCES = 100;
+  private static final int MOST_UNTOLD = 10_000;
+  private static final String CHANGED_OUTSIDE_CALL = "a callback or a thread has changed its fields after their call "
+      + "had ended, and that change was taken back. " + PerKeyRules.AWAIT_CHANGE;
 
   final PerKeyDeployment deployment;
   final Recipe recipe;
@@ -60,6 +64,7 @@ public final class PerKeyClass implements ActorClass {
   private final Value methodSchema; // null if its parameters cannot be described
   private final Warnings warnings = new Warnings();
   private final Map<Loop, StateLayouts> layouts = new ConcurrentHashMap<>();
+  private final Set<String> untold = ConcurrentHashMap.newKeySet(); // the keys that have lost a change
   private final AtomicInteger watched = new AtomicInteger();
   private final AtomicBoolean hasToldFields = new AtomicBoolean();
   private volatile boolean changesOutsideCalls;
@@ -69,7 +74,7 @@ public final class PerKeyClass implements ActorClass {
   public PerKeyClass(PerKeyDeployment deployment) {
     this.deployment = deployment;
     recipe = deployment.recipe();
-    PerKeyRules.check(recipe, deployment.model()).ifPresent(this::warn);
+    PerKeyRules.check(recipe, deployment.model());
     type = FactObject.STORED.withModel(deployment.model());
     rules = new ActorRules(false, Optional.of(deployment.rules().timeLimitMs()).filter(ms -> ms > 0), Optional.empty(),
         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
@@ -194,35 +199,41 @@ public final class PerKeyClass implements ActorClass {
       log.info("'{}/*' does not store these fields, which come from its factory: {}", name(),
           String.join(", ", restored.leftOut()));
     }
-    if (!restored.unknown().isEmpty()) {
-      warn("it has stored fields that its class lacks, and keeps them: " + String.join(", ", restored.unknown())
-          + ". If you have renamed one, mark it @Formerly");
-    }
   }
 
-  /** Whether to look for changes between its calls. A class needs a dependency, or static code, to make one. */
+  /** Whether to look for a change before each write. A class needs a dependency, or static code, to make one. */
   boolean watches(KeyedInstance instance) {
     return changesOutsideCalls || !instance.leftOut().isEmpty()
         || watched.get() < FIRST_INSTANCES && watched.incrementAndGet() <= FIRST_INSTANCES;
   }
 
-  void changedOutsideCall(boolean isLost) {
+  /** Tells the operator, and returns the error for the next call of that key. */
+  Unavailable changedOutsideCall(String name) {
     changesOutsideCalls = true;
-    report("its fields have changed outside a call, or in a method that is declared as reading. " + (isLost
-        ? "The instance has ended before that was stored, so the change is lost"
-        : "Such a change is stored late, and is lost if the object leaves the heap first")
-        + ". Let the method return a Future that completes after the change, or let the callback call the object");
+    warnings.add("'" + recipe.name() + "/*': " + CHANGED_OUTSIDE_CALL + ".");
+    return new Unavailable("the call of '" + name + "' did not run: " + CHANGED_OUTSIDE_CALL);
   }
 
-  /** Leaves room for the two warnings of {@link #changedOutsideCall}. */
-  void warn(String sentence) {
-    if (warnings.list().size() < Warnings.MOST - 2) {
-      report(sentence);
+  /** The same for a key that leaves the heap, so that its next call may come much later. */
+  void leftWithChange(String name) {
+    changedOutsideCall(name);
+    if (untold.size() < MOST_UNTOLD) {
+      untold.add(name);
     }
   }
 
-  private void report(String sentence) {
-    warnings.add("'" + recipe.name() + "/*': " + sentence + ".");
+  /** Throws once after {@link #leftWithChange}. */
+  void requireNoLostChange(String name) {
+    if (changesOutsideCalls && untold.remove(name)) {
+      throw changedOutsideCall(name);
+    }
+  }
+
+  /** Leaves room for the warning of {@link #changedOutsideCall}. */
+  void warn(String sentence) {
+    if (warnings.list().size() < Warnings.MOST - 1) {
+      warnings.add("'" + recipe.name() + "/*': " + sentence + ".");
+    }
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.binding.SortedParts;
-import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -20,15 +19,9 @@ import java.util.Optional;
 
 /** The code of one loaded key. It keeps an {@link InstanceLife} for as long as its calls succeed. */
 final class PerKeyCode implements ActorCode {
-  /** After a call, a watched instance is compared at this time, and then after twice as long each time. */
-  private static final long FIRST_LOOK_MS = 500;
-
   final PerKeyClass type;
   final ActorSite home;
   private InstanceLife life;
-  private Clock.Timer look; // null if none is planned
-  private long lookPauseMs;
-  private boolean wasCalled; // since that was planned
   private boolean willStore;
   private boolean isClosed;
 
@@ -67,46 +60,8 @@ final class PerKeyCode implements ActorCode {
     if (!keepsInstance || type.isUndeployed()) {
       own.retire(false);
       life = new InstanceLife(type, home, own.unstored.get());
-    } else if (own.isWatched()) {
-      wasCalled = true;
-      if (look == null || lookPauseMs > FIRST_LOOK_MS) {
-        planLook(FIRST_LOOK_MS);
-      }
     }
     storeSoon();
-  }
-
-  // ---------------------------------------------------------------- changes that no call has made
-
-  private void planLook(long pauseMs) {
-    stopLook();
-    wasCalled = false;
-    lookPauseMs = pauseMs;
-    look = home.clock().after(pauseMs, () -> {
-      look = null;
-      InstanceLife own = life;
-      if (own.turn == null && own.isWatched()) {
-        planLook(wasCalled ? FIRST_LOOK_MS : 2 * pauseMs);
-        own.execute(() -> lookAt(own));
-      }
-    });
-  }
-
-  private void stopLook() {
-    if (look != null) {
-      look.stop();
-      look = null;
-    }
-  }
-
-  /** On the context of the instance. */
-  private void lookAt(InstanceLife own) {
-    if (own.turn == null) {
-      own.lookForChange();
-    }
-    if (own.unstored.get() != null) {
-      home.run(this::storeSoon);
-    }
   }
 
   private void storeSoon() {
@@ -159,7 +114,6 @@ final class PerKeyCode implements ActorCode {
   @Override
   public void close() {
     isClosed = true;
-    stopLook();
     life.retire(true);
   }
 

@@ -19,6 +19,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PerKeyRules {
   static final String USE_TOPIC = "Publish its events to a topic instead (docs/durable-objects.md)";
   static final String USE_SCHEDULE = "Let a schedule call the object at that time instead (docs/durable-objects.md)";
+  static final String AWAIT_CHANGE = "Let the method return a Future that completes after the change, or let the "
+      + "callback call the object";
   private static final Pattern TIMER = Pattern.compile("io\\.vertx\\.[\\w.]*Vertx\\.set(Timer|Periodic)"
       + "|java\\.util\\.(Timer|concurrent\\.Scheduled\\w*Executor\\w*)\\.schedule\\w*");
 
@@ -46,13 +48,18 @@ public final class PerKeyRules {
     });
     Optional<String> timer = CalledMethods.of(recipe.type()).filter(TIMER.asMatchPredicate()).findFirst()
         .map(method -> "calls " + method.replaceFirst("^.*\\.(\\w+\\.\\w+)$", "$1"));
+    // A method that returns a Future may rightly wait for its timer.
     if (timer.isPresent() && methods.stream().allMatch(each -> each.plain().shape().future() == null)) {
       throw new IllegalArgumentException(recipe.type().getName() + " " + timer.get() + ", but an object of perKey "
           + "would lose its timers when it is idle. " + USE_SCHEDULE);
     }
-    // A method that returns a Future may rightly wait for its timer.
-    return timer.filter(found -> !found.contains("Vertx.")).map(found -> "its class " + found + ". A timer that "
-        + "outlasts its call may fire when the instance has ended. " + USE_SCHEDULE);
+    List<String> late = LateCallbacks.of(recipe.type(), recipe.fields());
+    if (!late.isEmpty()) {
+      throw new IllegalArgumentException(recipe.type().getName() + " would lose changes, because an object of perKey "
+          + "may leave the heap when its call has ended: a callback in " + String.join("; a callback in ", late) + ". "
+          + AWAIT_CHANGE + ". If the field need not be stored, name it in without");
+    }
+    return Optional.empty();
   }
 
   /** An interface whose methods return Futures may also stand for a shared object, which is stored. */

@@ -33,6 +33,7 @@ final class PerKeyTurn implements CodeTurn {
   // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
   private StateSet changed;
   private boolean hasThrown;
+  private boolean isSpoilt; // a read has thrown, and has changed the instance
   private volatile boolean hasFinished;
   // guarded by this, so that no interrupt reaches the thread's next task
   private Thread thread;
@@ -95,6 +96,7 @@ final class PerKeyTurn implements CodeTurn {
       returned = Future.failedFuture(thrown);
     }
     return returned.compose(result -> Future.succeededFuture(finish(result)), thrown -> {
+      isSpoilt = operation.reads() && life.hasStrayChange();
       hasThrown = true;
       hasFinished = true;
       return Future.failedFuture(thrown);
@@ -108,6 +110,11 @@ final class PerKeyTurn implements CodeTurn {
       throw new Failed("TypeError", activation.call() + " had no effect: " + refusal);
     }
     Value value = valueOf(result);
+    if (operation.reads() && life.hasStrayChange()) {
+      throw new Failed("TypeError", activation.call() + " had no effect: it is declared as reading, but the stored "
+          + "fields have changed. If the method changes them, remove it from reading, or name a cache in without. "
+          + "Otherwise a callback has changed them after its call. " + PerKeyRules.AWAIT_CHANGE);
+    }
     changed = operation.reads() ? null : life.changedByCall();
     hasFinished = true;
     return value;
@@ -154,7 +161,7 @@ final class PerKeyTurn implements CodeTurn {
     } else if (tookEffect && !activation.onlyReads()) {
       life.unstored.set(null);
     }
-    code.ended(tookEffect || hasFinished && operation.reads() && life.refusalOfEnd() == null);
+    code.ended(tookEffect || hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
   }
 
   private void cutOff() {

@@ -124,7 +124,7 @@ class PerKeyTest extends HostPerTest {
 
   private static SharedVerticle accounts() {
     return SharedVerticle.perKey("account", Account.class, Account::new).reading("balance", "largest")
-        .afterRestore(Account.class, Account::rebuild);
+        .afterRestore(Account.class, Account::rebuild).rebuilding("largest");
   }
 
   private String deploy(SharedVerticle verticle, ThreadingModel model) {
@@ -290,15 +290,15 @@ class PerKeyTest extends HostPerTest {
     assertTrue(refused.getMessage().contains("balance"), refused.getMessage());
     await(vertx.undeploy(unfit));
 
-    String second = deploy(SharedVerticle.perKey("account", Renamed.class, key -> new Renamed()).reading("code"));
+    String second = deploy(SharedVerticle.perKey("account", Renamed.class, key -> new Renamed()).reading("code")
+        .retired("owner", "payments"));
     Value code = call("account/ann", "code");
     unloadAll();
     assertEquals(code, call("account/ann", "code"));
     assertEquals(Value.of(11), call("account/ann", "add", 1));
-    assertTrue(warnings().get(0).contains("Renamed.owner"), warnings().toString());
     await(vertx.undeploy(second));
 
-    deploy(accounts());
+    deploy(accounts().retired("code"));
     assertEquals(12, await(account("ann").pay(1)));
   }
 
@@ -428,7 +428,8 @@ class PerKeyTest extends HostPerTest {
     Future<Value> running = objects.call("job/1", "run");
     await(begun.future());
     Future<Void> undeployed = vertx.undeploy(id);
-    until("the class is gone", () -> HostInside.extension(host).classes().model("job") == null);
+    until("further calls wait", () -> objects.call("job/2", "runs").timeout(200, TimeUnit.MILLISECONDS)
+        .map(false).otherwise(true).await());
     assertFalse(undeployed.isComplete());
     go.countDown();
 
@@ -439,8 +440,8 @@ class PerKeyTest extends HostPerTest {
   @Test
   void aFactoryThatFailsLeavesTheIdempotencyKeyFree() {
     AtomicInteger attempts = new AtomicInteger();
-    deploy(SharedVerticle.perKey("account", Account.class, key -> attempts.incrementAndGet() == 1 ? null
-        : new Account(key)));
+    deploy(SharedVerticle.perKey("account", Account.class, key -> key.equals("ann")
+        && attempts.incrementAndGet() == 1 ? null : new Account(key)).without("largest"));
     assertInstanceOf(Failed.class, failureOf(objects.idempotent(account("ann"), "first").pay(10)));
     assertEquals(10, await(objects.idempotent(account("ann"), "first").pay(10)));
   }
@@ -493,12 +494,10 @@ class PerKeyTest extends HostPerTest {
 
   public static class Offer {
     private final Vertx vertx;
-    private final transient Future<Void> signal;
     private int changes;
 
-    Offer(Vertx vertx, Future<Void> signal) {
+    Offer(Vertx vertx) {
       this.vertx = vertx;
-      this.signal = signal;
     }
 
     public Future<Integer> afterPause() {
@@ -515,11 +514,6 @@ class PerKeyTest extends HostPerTest {
       vertx.eventBus().consumer("offers", message -> changes++);
     }
 
-    public void changeAtSignal() {
-      Context own = vertx.getOrCreateContext();
-      signal.onSuccess(given -> own.runOnContext(there -> changes += 100));
-    }
-
     public int changes() {
       return changes;
     }
@@ -528,7 +522,7 @@ class PerKeyTest extends HostPerTest {
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
   void aCallMayWaitForATimerButLeavesNoHandlerBehind(ThreadingModel model) {
-    deploy(SharedVerticle.perKey("offer", Offer.class, key -> new Offer(vertx, null)), model);
+    deploy(SharedVerticle.perKey("offer", Offer.class, key -> new Offer(vertx)), model);
     assertEquals(Value.of(1), call("offer/1", "after_pause"));
     assertTrue(failureOf(objects.call("offer/1", "expire")).getMessage().contains("a schedule"));
     assertTrue(failureOf(objects.call("offer/1", "listen")).getMessage().contains("consumer"));
@@ -536,30 +530,9 @@ class PerKeyTest extends HostPerTest {
     assertEquals(Value.of(2), call("offer/1", "after_pause"));
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
-  void aChangeOutsideACallIsStoredAndReported(ThreadingModel model) {
-    Promise<Void> signal = Promise.promise();
-    deploy(SharedVerticle.perKey("offer", Offer.class, key -> new Offer(vertx, signal.future())), model);
-    call("offer/1", "after_pause");
-    call("offer/1", "change_at_signal");
-    signal.complete();
-
-    until("it is stored", () -> stored("offer").get("changes").equals(101L));
-    assertTrue(warnings().get(0).contains("outside a call"), warnings().toString());
-  }
-
-  @Test
-  void aChangeThatLeavesWithItsInstanceIsReported() {
-    deploy(SharedVerticle.perKey("account", Account.class, Account::new).reading("pay").without("largest"));
-    await(account("ann").pay(1));
-    unloadAll();
-    until("it is reported", () -> warnings().stream().anyMatch(each -> each.contains("declared as reading")));
-  }
-
   @Test
   void aTypeMayHaveTheNameOfABuiltInOne() {
-    deploy(SharedVerticle.perKey("counter", Account.class, Account::new));
+    deploy(SharedVerticle.perKey("counter", Account.class, Account::new).without("largest"));
     assertEquals(Value.of(3), call("counter/a", "pay", 3));
     assertEquals(Value.of("counter"), ((DictValue) call("counter/a", "describe")).get("type"));
   }
