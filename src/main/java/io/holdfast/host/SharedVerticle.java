@@ -87,7 +87,8 @@ public final class SharedVerticle implements Deployable {
    *
    * @param type has the methods that callers can use
    * @param factory makes a new instance each time, and only on the active node. It runs where the methods run
-   * @param exposed the Java names of the methods to expose; if none are given, all public methods
+   * @param exposed the Java names of the methods to expose; none or {@code "*"} for all public methods. The {@code
+   *     close()} of an {@link AutoCloseable} and the method of an {@link #afterRestore} hook are shared only if named
    */
   public static <T> SharedVerticle durable(String name, Class<T> type, Supplier<? extends T> factory,
       String... exposed) {
@@ -331,7 +332,8 @@ public final class SharedVerticle implements Deployable {
    * An instance of a plain class, as in {@link Host#deployPlain}. Each deployment shares this same instance. The
    * deployment fails if its class implements {@code StateForm}, unless the setting {@code inMemory} is on.
    *
-   * @param exposed the Java names of the methods to expose; if none are given, all public methods
+   * @param exposed the Java names of the methods to expose; none or {@code "*"} for all public methods. The {@code
+   *     close()} of an {@link AutoCloseable} is shared only if named
    */
   public static SharedVerticle ofPlain(String name, Object instance, String... exposed) {
     String[] methods = exposed.clone();
