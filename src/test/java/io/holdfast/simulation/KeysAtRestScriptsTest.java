@@ -182,6 +182,19 @@ class KeysAtRestScriptsTest {
 
   @ParameterizedTest
   @EnumSource
+  void twoLeadersThatHandOverAtOnceDoNotWaitForEachOther(Code code) {
+    script(5, code, () -> {
+      List<Future<Value>> payments = beginPayments(40);
+
+      voters().subList(0, 2).forEach(at -> at.ask(Host::handOver));
+
+      assertThat(payments.stream().map(each -> world.await("a payment", each))).containsOnly(Value.of(2));
+      assertThat(world.transcript()).noneMatch(line -> line.contains("have not finished in time"));
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void theyServeAgainWhenTheHandOverFails(Code code) {
     script(1, code, () -> {
       SimulatedHost first = cluster.leader();
