@@ -74,6 +74,10 @@ class PreflightObjectsTest {
     }
   }
 
+  public static class Reduced {
+    private final List<Employee.Review> reviews = new ArrayList<>();
+  }
+
   public static class Renamed {
     private final List<Employee.Review> reviews = new ArrayList<>();
     private long pay;
@@ -164,8 +168,9 @@ class PreflightObjectsTest {
         durable("feed", Unstorable.class, Unstorable::new, "stuck", "its field notes[] holds a java.io.StringWriter"),
         durable("visits", Employee.class, Employee::new, "stuck", "taken by an object of the type 'counter'"),
         durable("declared", Employee.class, Employee::new, "stuck", "taken by an object of the type 'tally'"),
-        durable("bob", Renamed.class, Renamed::new, "warning", "Renamed.salary"),
-        durable("bob", Numbered.class, Numbered::new, "warning", "the static field Numbered.nextId can change"),
+        durable("bob", Renamed.class, Renamed::new, "stuck", "retired(\"salary\")"),
+        durable("bob", Reduced.class, Reduced::new, "warning", "Reduced.salary"),
+        durable("bob", Numbered.class, Numbered::new, "stuck", "without(\"nextId\")"),
         durable("plain", Employee.class, Employee::new, "warning", "starts afresh"),
         durable("eve", Employee.class, Employee::new, "note", "does not exist yet"),
         Arguments.of("stuck", "rise", SharedVerticle.durable("bob", Employee.class, Employee::new, "rise")),
@@ -212,7 +217,7 @@ class PreflightObjectsTest {
 
   @Test
   void eachWarningCanFailTheCommandOrBeAccepted() throws Exception {
-    Function<Vertx, List<?>> changed = vertx -> List.of(SharedVerticle.durable("bob", Renamed.class, Renamed::new),
+    Function<Vertx, List<?>> changed = vertx -> List.of(SharedVerticle.durable("bob", Reduced.class, Reduced::new),
         SharedVerticle.singleton("tally", Employee.class, Employee::new),
         SharedVerticle.durable("plain", Employee.class, Employee::new));
     Ended warned = preflight(changed, "--fail-on-warnings");

@@ -37,7 +37,7 @@ class StandingInMemoryTest {
     return node.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> {
       made.add(node);
       return new Employee();
-    }));
+    }).without("calls").storing("badge"));
   }
 
   private static EmployeeView bob(Vertx node) {
@@ -76,7 +76,8 @@ class StandingInMemoryTest {
     Vertx first = cluster.join("b");
     Host leaving = await(start(first));
     Employee instance = new Employee();
-    String id = await(first.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> instance)));
+    String id = await(first.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> instance)
+        .without("calls")));
     await(deploy(next));
     assertThat(await(bob(next).raise(1))).isEqualTo(1001);
 

@@ -43,7 +43,7 @@ class DurableObjectRoutesTest extends HttpHost {
 
   @BeforeAll
   void deploy() {
-    await(vertx().deployVerticle(SharedVerticle.durable("bob", Payee.class, Payee::new)));
+    await(vertx().deployVerticle(SharedVerticle.durable("bob", Payee.class, Payee::new).without("moves")));
     program().call(BOB + "/move", JsonArray.of(IBAN).encode());
   }
 

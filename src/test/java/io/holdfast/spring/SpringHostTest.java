@@ -407,12 +407,12 @@ class SpringHostTest {
 
     @Bean
     SharedVerticle book(Tally tally, ApplicationEventPublisher events) {
-      return SharedVerticle.durable("till", Book.class, () -> new Book(tally, events));
+      return SharedVerticle.durable("till", Book.class, () -> new Book(tally, events)).storing("tally");
     }
   }
 
   @Test
-  void aBeanWithDataIsStoredWithoutTheAutoConfigurationAndStaysSoAfterIt() {
+  void aBeanThatIsDeclaredAsStateIsStoredWithAndWithoutTheAutoConfiguration() {
     for (long run = 1; run <= 2; run++) {
       ApplicationContext byHand = applications.start(beans -> beans.register(Books.class));
       Vertx vertx = Vertx.vertx();
@@ -426,10 +426,8 @@ class SpringHostTest {
       }
     }
     for (long run = 3; run <= 4; run++) {
-      try (LogLines log = LogLines.ofAll().quiet();
-          AnnotationConfigApplicationContext context = applications.startHost(data, Books.class)) {
+      try (AnnotationConfigApplicationContext context = applications.startHost(data, Books.class)) {
         assertThat(await(till(context).add(1))).isEqualTo(run);
-        assertThat(log.messages()).anyMatch(line -> line.contains("its field tally holds a bean"));
       }
     }
   }

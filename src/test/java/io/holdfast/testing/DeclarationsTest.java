@@ -60,6 +60,15 @@ class DeclarationsTest {
     }
   }
 
+  static final class Gateway {
+    String password;
+
+    Gateway withPassword(String text) {
+      password = text;
+      return this;
+    }
+  }
+
   static final class Ids {
     private static long last;
 
@@ -149,6 +158,7 @@ class DeclarationsTest {
         doubt("without", "helper", () -> new Shop(new ArrayList<>(mailers))),
         doubt("without", "Shop.helper", () -> new HashMap<>(Map.of("a", new Shop(mailer)))),
         doubt("without", "helper", () -> new Shop(STATIC_MAILER)),
+        doubt("without", "Gateway.password", () -> new Shop(new Gateway().withPassword(settings.password()))),
         doubt("without", "Order.NUMBERS", Orders::new),
         doubt("without", "Ids.last", Tickets::new),
         doubt("rebuilding", "taken", Names::new),
@@ -268,7 +278,8 @@ class DeclarationsTest {
     DictValue stored = start(durable(() -> new Shop(helper.apply("old secret"))), null);
     SharedVerticle changed = durable(() -> new Shop(helper.apply("new secret")));
     assertThatThrownBy(() -> start(changed, stored))
-        .hasMessageContainingAll("another value than is stored", "without(", "storing(").hasMessageNotContaining("secret");
+        .hasMessageContainingAll("another value than is stored", "without(", "storing(")
+        .hasMessageNotContaining("secret");
     assertThat(start(changed.storing("helper", "Mailer.password"), stored)).isEqualTo(stored);
     assertThatCode(() -> start(changed.without("helper"), stored)).doesNotThrowAnyException();
   }

@@ -172,8 +172,8 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
 
   private void addWarnings(Recipe recipe, long version, Recipe.Trial trial) {
     trial.unknown().stream().sorted().forEach(field -> report.warn(recipe.name(), STATE, field, version, "the new "
-        + "class lacks the stored field " + field + ". The value is kept, but not read. To delete it, name the field in "
-        + "retired()"));
+        + "class lacks the stored field " + field + ". The value is kept, but not read. To delete it, name the "
+        + "field in retired()"));
   }
 
   /**

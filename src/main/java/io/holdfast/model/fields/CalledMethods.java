@@ -17,8 +17,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class CalledMethods {
   /** Guava's clocks wrap the JDK's. */
-  private static final Set<String> NANO_TIME = Set.of("java.lang.System.nanoTime", "com.google.common.base.Ticker.read",
-      "com.google.common.util.concurrent.RateLimiter$SleepingStopwatch.readMicros");
+  private static final Set<String> NANO_TIME = Set.of("java.lang.System.nanoTime",
+      "com.google.common.base.Ticker.read", "com.google.common.util.concurrent.RateLimiter$SleepingStopwatch.readMicros");
   private static final ClassValue<List<Use>> USES = new PerClass<>(type ->
       Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).filter(each -> !RemoteTypes.isOfJdk(each))
           .flatMap(each -> JdkAccess.usesOf(each).stream()).distinct().toList());
@@ -78,7 +78,8 @@ public final class CalledMethods {
   /** The class whose source has this lambda; any other class is its own source. */
   static Class<?> sourceOf(Class<?> type) {
     int lambda = type.getName().indexOf("$$Lambda");
-    Class<?> source = lambda < 0 ? null : StoredClasses.load(type.getName().substring(0, lambda), type.getClassLoader());
+    Class<?> source = lambda < 0 ? null
+        : StoredClasses.load(type.getName().substring(0, lambda), type.getClassLoader());
     return source == null ? type : source;
   }
 }

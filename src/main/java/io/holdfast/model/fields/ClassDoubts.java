@@ -54,7 +54,7 @@ public final class ClassDoubts {
   /** @param ofState the other classes that the state has had */
   static void find(Class<?> type, Class<?> root, FieldChoice choice, List<Class<?>> ofState, FieldDoubts found) {
     ClassDoubts search = new ClassDoubts(root, choice, found);
-    search.read(type, false, List.of());
+    search.read(type, false, ofState.stream().filter(CalledMethods::readsNanoTime).toList());
     Set<Class<?>> all = new HashSet<>(ofState);
     all.addAll(search.read);
     StaticFields statics = new StaticFields(root, choice, all);

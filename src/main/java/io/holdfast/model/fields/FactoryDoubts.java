@@ -2,6 +2,7 @@ package io.holdfast.model.fields;
 
 import io.holdfast.model.fields.FactoryObjects.Home;
 import io.holdfast.model.fields.ObjectLayout.Slot;
+import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.List;
 
@@ -35,6 +36,11 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
           continue;
         } else if (value != null && ObjectParts.isFunction(value)) {
           findInFunction(layout, slot, value);
+        } else if (slot.isStored && !slot.isState && !Modifier.isFinal(slot.field.getModifiers())
+            && value instanceof String text && layouts.handed.include(text) && !made.isDependency(home.object)) {
+          // For a final field, a restore can tell when the setting has changed.
+          layouts.doubts.add(slot, "holds a text that the factory was handed; declare without(NAME) if that is a "
+              + "setting, or storing(NAME) if it is the first value of the object's state");
         } else if (slot.isTransient && !made.isDependency(value)) {
           findInTransient(slot, value);
         }
@@ -50,7 +56,7 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
           .forEach(each -> ClassDoubts.doubtNanoTime(each, layouts.doubts));
     }
     layouts.parts.walk(List.of(function), MOST_CAPTURED, part -> {
-      if (ObjectParts.isValue(part) || made.isFilled(part) || made.isDependency(part)
+      if (ObjectParts.isValue(part) || made.isFilled(part) || made.isDependency(part) || ObjectParts.isDependency(part)
           || part != function && made.pathOf(part) != null && !ObjectParts.isFunction(part)) {
         return false;
       } else if (layouts.parts.canChange(part) && (slot.isStored || made.isInState(part))) {

@@ -107,7 +107,8 @@ final class FactoryObjects {
           || beans.include(next.object) && !isStoredBean(next)) {
         give(next);
       } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
-        look(noteIfHanded(next), layout, visit -> (visit.parent == null ? inItems : inFields).add(visit), unstored::add);
+        look(noteIfHanded(next), layout, visit -> (visit.parent == null ? inItems : inFields).add(visit),
+            unstored::add);
       }
     }
     unstored.stream().filter(visit -> !seen.contains(visit.object)).forEach(this::give);
@@ -138,7 +139,8 @@ final class FactoryObjects {
     if (home.layout instanceof ObjectLayout layout) {
       for (Slot slot : layout.slots) {
         Object value = slot.get(home.object);
-        if (UnstoredFields.isWatched(slot) && (!slot.isStored || value instanceof Format || value instanceof Collator)) {
+        if (UnstoredFields.isWatched(slot)
+            && (!slot.isStored || value instanceof Format || value instanceof Collator)) {
           home.data.put(slot.name, UnstoredFields.dataOf(value, layouts, this));
         }
       }

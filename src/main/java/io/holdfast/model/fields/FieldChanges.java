@@ -50,7 +50,8 @@ final class FieldChanges {
   /** Returns the stored fields that are kept and not read, each with its class. */
   Set<String> check() {
     if (!added.isEmpty()) {
-      String news = added.stream().map(slot -> FieldChoice.nameOf(slot.field, layouts.root)).collect(Collectors.joining(", "));
+      String news = added.stream().map(slot -> FieldChoice.nameOf(slot.field, layouts.root))
+          .collect(Collectors.joining(", "));
       gone.forEach(name -> layouts.doubts.add(name, "is stored, but the class no longer has it, and has the new "
           + (added.size() == 1 ? "field " : "fields ") + news + "; mark its successor @Formerly(\""
           + name.substring(name.lastIndexOf('.') + 1) + "\"), or declare retired(NAME) to delete the stored value"));

@@ -34,6 +34,7 @@ final class FieldLayouts {
   final List<Class<?>> classes = new ArrayList<>();
   final Class<?> root;
   private final Map<Class<?>, FieldLayout> byClass = new IdentityHashMap<>();
+  private final Map<Class<?>, Boolean> withData = new IdentityHashMap<>(2);
 
   FieldLayouts(Class<?> root, FieldChoice choice, InstanceFactory factory, boolean isShared) {
     this.isShared = isShared;
@@ -61,6 +62,11 @@ final class FieldLayouts {
     }
     doubts.addAll(layout.doubts);
     layout.wasWritten = layout.doubts.isEmpty();
+  }
+
+  /** As {@link Dependencies#mayHoldData}, which is too slow for each call. */
+  boolean mayHoldData(Class<?> dependency) {
+    return withData.computeIfAbsent(dependency, type -> Dependencies.mayHoldData(type, classNames));
   }
 
   static Class<?> boxed(Class<?> type) {

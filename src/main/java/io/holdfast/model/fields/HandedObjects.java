@@ -3,7 +3,6 @@ package io.holdfast.model.fields;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
@@ -28,18 +27,28 @@ final class HandedObjects {
     }
     Class<?> author = CalledMethods.sourceOf(factory.getClass());
     ObjectParts parts = new ObjectParts(type -> isBeside(type, author) || isBeside(type, root));
-    List<Object> roots = new ArrayList<>(List.of(factory));
+    add(List.of(factory), parts, root, true);
     if (author != root) { // a constant that the class itself uses is a marker, and keeps its identity
       List<Field> ofRoot = CalledMethods.staticFieldsOf(root).toList();
-      CalledMethods.staticFieldsOf(author).filter(field -> parts.isOwn().test(field.getDeclaringClass())
-          && !ofRoot.contains(field) && JdkAccess.isInitialized(field.getDeclaringClass()) && field.trySetAccessible())
-          .forEach(field -> roots.add(ClassFields.read(field, null)));
+      add(CalledMethods.staticFieldsOf(author).filter(field -> !ofRoot.contains(field)
+              && JdkAccess.isInitialized(field.getDeclaringClass()) && field.trySetAccessible())
+          .map(field -> ClassFields.read(field, null)).toList(), parts, root, false);
     }
+  }
+
+  /** @param withTexts false where they are mostly literals, which the instance's class may have as well */
+  private void add(List<?> roots, ObjectParts parts, Class<?> root, boolean withTexts) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
-        // A program may keep the instances that its factory makes.
-        parts.walk(roots, MOST, each -> !ObjectParts.isValue(each)
-            && (each.getClass() != root || RemoteTypes.isOfJdk(root)) && (all.add(each) || all.contains(each)));
+        parts.walk(roots, MOST, each -> {
+          boolean isHanded = each instanceof String text ? withTexts && !text.isEmpty()
+              // A program may keep the instances that its factory makes.
+              : !ObjectParts.isValue(each) && (each.getClass() != root || RemoteTypes.isOfJdk(root));
+          if (isHanded) {
+            all.add(each);
+          }
+          return isHanded;
+        });
         return;
       } catch (ConcurrentModificationException inUse) {
         // They belong to the application, whose threads may be changing them.

@@ -59,6 +59,8 @@ final class ObjectLayout implements FieldLayout {
     /** False if it is transient, a dependency, or named by the deployment. */
     final boolean isStored;
     final boolean isDependency;
+    /** Whether its type is that of dependencies, however it is marked. */
+    final boolean takesDependencies;
     /** Whether the deployment leaves it out. */
     final boolean isNamed;
     /** Whether only the keyword leaves it out. */
@@ -89,7 +91,8 @@ final class ObjectLayout implements FieldLayout {
       isOfLibrary = choice.isOfLibrary(owner, root);
       isTransient = isMarked && !isNamed && !isState;
       holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
-      isDependency = !isNamed && !isTransient && !holdsAddresses && Dependencies.include(type);
+      takesDependencies = Dependencies.include(type);
+      isDependency = !isNamed && !isTransient && !holdsAddresses && takesDependencies;
       isStored = !isNamed && !isTransient && !isDependency;
     }
 

@@ -10,6 +10,7 @@ import io.holdfast.system.PerClass;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -72,19 +73,25 @@ record ObjectParts(Predicate<Class<?>> isOwn) {
             && FIELDS.get(type).stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers())));
   }
 
-  /** Its items, its keys and values, its fields, or what it has captured. Empty for an array of primitives. */
-  Collection<?> of(Object object) {
+  /** Whether {@link #of} shows what it holds. */
+  boolean isOpen(Object object) {
     Class<?> type = object.getClass();
     Kind kind = KINDS.get(type);
+    return kind != Kind.VALUE && (JdkHolders.of(type) != null || JdkContainers.of(type) != null
+        || object instanceof Object[] || !type.isArray() && !Proxy.isProxyClass(type)
+            && !OperationModel.isOfHoldfast(type) && (kind == Kind.FUNCTION || isOwn.test(type)));
+  }
+
+  /** Its items, its keys and values, its fields, or what it has captured. */
+  Collection<?> of(Object object) {
+    Class<?> type = object.getClass();
     Holding holding = JdkHolders.of(type);
-    if (kind == Kind.VALUE || kind == Kind.DEPENDENCY) {
+    if (!isOpen(object)) {
       return List.of();
     } else if (holding != null) {
       return Collections.singleton(FactoryObjects.partOf(object, holding));
-    } else if (object instanceof Object[] || JdkContainers.of(type) != null) {
-      return UnstoredFields.contentsOf(object);
     }
-    return type.isArray() || OperationModel.isOfHoldfast(type) || kind != Kind.FUNCTION && !isOwn.test(type) ? List.of()
+    return object instanceof Object[] || JdkContainers.of(type) != null ? UnstoredFields.contentsOf(object)
         : FIELDS.get(type).stream().map(field -> ClassFields.read(field, object)).toList();
   }
 

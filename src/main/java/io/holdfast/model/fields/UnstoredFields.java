@@ -15,6 +15,7 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
 
   /** Whether it is transient and undeclared, and its type is that of data that can change. */
   static boolean isLostData(Slot slot) {
-    if (!slot.isTransient || slot.isRebuilt || slot.isOfLibrary || Dependencies.include(slot.type)) {
+    if (!slot.isTransient || slot.isRebuilt || slot.isOfLibrary || slot.takesDependencies) {
       return false;
     }
     Class<?> type = slot.type.getRawClass();
@@ -88,8 +89,10 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
         } else if (part.getClass().isArray() && !(part instanceof Object[])) {
           primitives[0] += Array.getLength(part);
           data.add(Arrays.deepHashCode(new Object[] {part}));
-        } else {
-          data.add(sizeOfLibrarys(part, layouts));
+        } else if (layouts.parts.isOpen(part)) {
+          data.add(part.getClass());
+        } else if (!ObjectParts.isDependency(part)) {
+          Optional.ofNullable(sizeOfLibraryCollection(part, layouts)).ifPresent(data::add);
         }
         return true;
       });
@@ -99,37 +102,36 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
     }
   }
 
-  /** The size of a library's collection, whose fields are not read. For any other object, its class. */
-  private static Object sizeOfLibrarys(Object part, FieldLayouts layouts) {
+  /** Returns null for any other object. */
+  private static Object sizeOfLibraryCollection(Object part, FieldLayouts layouts) {
     try {
-      return layouts.classNames.isOfLibrary(part.getClass()) && layouts.of(part.getClass()) instanceof ObjectLayout own
-          && own.size != null ? own.size.get(part) : part.getClass();
+      return layouts.of(part.getClass()) instanceof ObjectLayout own && own.size != null ? own.size.get(part) : null;
     } catch (LinkageError namesAbsentLibrary) {
-      return part.getClass(); // such a class is a client, and no data
+      return null; // such a class is a client, and no data
     }
   }
 
   /** For a field of an object that the factory has made. */
   void checkOfFactory(Slot slot, Object value, Home home) {
-    if (!isWatched(slot) || checkThreads(slot, value) || !home.data.containsKey(slot.name) && slot.isStored
-        && home.given.get(slot.name) == value) {
+    if (!isWatched(slot) || checkThreads(slot, value)) {
       return;
     }
-    List<Object> before = home.data.get(slot.name);
+    List<Object> before = home.data.getOrDefault(slot.name, List.of());
     boolean isSameObject = home.given.get(slot.name) == value;
-    if (before == null && home.data.containsKey(slot.name)) {
+    if (before == null) {
       layouts.doubts.add(slot, "is not stored, and holds too much to check after each call; declare without(NAME) if "
           + "it never changes or may start afresh, or " + REBUILD);
+      return;
+    } else if (isSameObject && before.isEmpty()
+        || (isSameObject || ObjectParts.isValue(value)) && areSame(before, dataOf(value, layouts, made))) {
       return;
     }
     Object sample = sampleOf(value);
     if (sample != null && ObjectParts.isDependency(sample)) {
-      if (Dependencies.mayHoldData(sample.getClass(), layouts.classNames) && !made.isDependency(value)
-          && !(isSameObject && areSame(before, dataOf(value, layouts, made)))) {
+      if (layouts.mayHoldData(sample.getClass()) && !made.isDependency(value)) {
         layouts.doubts.add(slot, holdsSetting(sample));
       }
-    } else if (slot.isTransient && !Dependencies.include(slot.type) && !(isSameObject && made.isDependency(value))
-        && !(areSame(before, dataOf(value, layouts, made)) && (isSameObject || !made.isInState(value)))) {
+    } else if (slot.isTransient && !slot.takesDependencies && !made.isBean(value)) {
       layouts.doubts.add(slot, OF_FACTORY);
     }
   }
@@ -148,12 +150,12 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
     boolean isRepeated = Modifier.isFinal(slot.field.getModifiers()) && constructors.repeats(owner);
     Object sample = sampleOf(value);
     if (sample != null && ObjectParts.isDependency(sample)) {
-      return Dependencies.mayHoldData(sample.getClass(), layouts.classNames) && (!isRepeated || sample != value)
+      return layouts.mayHoldData(sample.getClass()) && (!isRepeated || sample != value)
           ? holdsSetting(sample) : null;
     } else if (isLostData(slot)) {
       return OF_CONSTRUCTOR;
-    } else if (!slot.isTransient || value == null || value.getClass() == Object.class
-        || Dependencies.include(slot.type) || ObjectParts.isFunction(value) && Modifier.isFinal(slot.field.getModifiers())) {
+    } else if (!slot.isTransient || value == null || value.getClass() == Object.class || slot.takesDependencies
+        || ObjectParts.isFunction(value) && Modifier.isFinal(slot.field.getModifiers())) {
       return null;
     }
     return !isRepeated || layouts.parts.canChange(value) ? OF_CONSTRUCTOR : null;

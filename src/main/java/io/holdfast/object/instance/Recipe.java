@@ -9,8 +9,9 @@ import io.holdfast.model.fields.ClassDoubts;
 import io.holdfast.model.fields.FieldChoice;
 import io.holdfast.model.fields.InstanceFactory;
 import io.holdfast.model.fields.UnfitField;
+import io.holdfast.object.ObjectDeployment;
 import io.holdfast.value.DictValue;
-import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -292,19 +293,17 @@ public final class Recipe implements Cloneable {
   /** The timers, consumers and clients of an instance that is only looked at end with the look. */
   private static void withoutLastingTimers(Runnable look) {
     ContextInternal current = ContextInternal.current();
-    if (current == null) {
+    if (current == null || current.deployment() == null) {
       look.run();
       return;
     }
-    CloseFuture resources = new CloseFuture();
-    ContextInternal own = current.toBuilder().withThreadingModel(current.threadingModel())
-        .withEventLoop(current.nettyEventLoop()).withWorkerPool(current.workerPool()).withCloseFuture(resources).build();
-    ContextInternal before = own.beginDispatch();
+    ObjectDeployment own = ObjectDeployment.beside(current, current, null);
+    ContextInternal before = own.methods().beginDispatch();
     try {
       look.run();
     } finally {
-      own.endDispatch(before);
-      resources.close();
+      own.methods().endDispatch(before);
+      own.close(Future::succeededFuture);
     }
   }
 

@@ -103,14 +103,12 @@ class SharedByKeysTest extends HostPerTest {
     await(HostInside.extension(host).unloadAll());
   }
 
-  private List<String> warnings() {
-    return HostInside.extension(host).use().stream().flatMap(use -> use.warnings().stream()).toList();
-  }
-
   @ParameterizedTest
   @MethodSource("cases")
   void aKeyGetsItsOwnCopyBack(Case<?> of) {
     SharedVerticle accounts = SharedVerticle.perKey("account", Account.class, key -> new Account(of.given()));
+    assertThat(failureOf(vertx.deployVerticle(accounts))).hasMessageContainingAll("its field given", "without(");
+    accounts = accounts.storing("given");
     String first = await(vertx.deployVerticle(accounts));
     Value before = show("ann");
     await(vertx.undeploy(first));
@@ -124,11 +122,10 @@ class SharedByKeysTest extends HostPerTest {
       assertThat(show("bob")).isEqualTo(Value.of(now)).isNotEqualTo(before);
       unloadAll();
     }
-    assertThat(warnings()).singleElement().asString().contains("its field given", "other keys", "transient");
   }
 
   @Test
-  void aDependencyThatIsLeftOutIsSharedWithoutAWarning() {
+  void aDependencyThatIsLeftOutIsShared() {
     Tariff tariff = new Tariff();
     await(vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(tariff))
         .without("given")));
@@ -136,13 +133,12 @@ class SharedByKeysTest extends HostPerTest {
     unloadAll();
     tariff.fee = 2;
     assertThat(show("ann")).isEqualTo(Value.of("fee 2"));
-    assertThat(warnings()).isEmpty();
   }
 
   @Test
   void aFactoryThatReturnsOneInstanceIsRefused() {
     Account only = new Account("text");
-    await(vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> only)));
-    assertThat(failureOf(objects.call("account/ann", "show"))).hasMessageContaining("the same instance twice");
+    assertThat(failureOf(vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> only))))
+        .hasMessageContaining("the same instance twice");
   }
 }

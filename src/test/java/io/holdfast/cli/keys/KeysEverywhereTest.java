@@ -434,10 +434,12 @@ class KeysEverywhereTest {
 
   @Test
   void preflightFindsWhatWouldGoWrong() {
-    Ended reduced = preflight(SharedVerticle.perKey("known", Reduced.class, key -> new Reduced()));
+    SharedVerticle undeclared = SharedVerticle.perKey("known", Reduced.class, key -> new Reduced());
+    assertThat(preflight(undeclared).text()).contains("without(\"nextId\")");
+    Ended reduced = preflight(undeclared.without("nextId"));
     assertThat(reduced.code()).isEqualTo(1);
     assertThat(reduced.text()).contains("3 states fit", "(known/b)", "its field level has stored a constant",
-        "lacks the stored field Reduced.balance", "Reduced.nextId");
+        "lacks the stored field Reduced.balance");
 
     assertThat(preflight(SharedVerticle.perKey("known", Listened.class, key -> new Listened())).text())
         .contains("hosts would refuse it", "takes a listener", "Found 1 problem");

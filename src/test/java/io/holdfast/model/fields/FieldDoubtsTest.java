@@ -112,6 +112,7 @@ class FieldDoubtsTest {
     final transient Random dice = new Random(1);
     final NumberFormat money = NumberFormat.getInstance(Locale.ROOT);
     transient long total = 1;
+    final Reminder reminder = new Reminder();
     ExecutorService threads;
     NumberFormat format;
     Object any;
@@ -146,6 +147,7 @@ class FieldDoubtsTest {
         change("money", REBUILDING, shop -> shop.money.setMinimumFractionDigits(2)),
         change("Customer.dates", REBUILDING, shop -> shop.any = new Customer("'secret'")),
         change("any", WITHOUT, shop -> shop.any = new Reminder()),
+        change("reminder", WITHOUT, shop -> shop.reminder.text = "secret"),
         change("threads", WITHOUT, shop -> shop.threads = Executors.newSingleThreadExecutor()),
         change("any", WITHOUT, shop -> shop.any = RateLimiter.create(1)),
         change("any", STORING, shop -> shop.any = Stopwatch.createStarted()),
