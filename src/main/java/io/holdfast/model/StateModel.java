@@ -54,7 +54,6 @@ public final class StateModel {
   public static final int MOST_BYTES = 1 << 20;
   /** A state is encoded as deep as in its fact, so that it meets the limit on nesting here. */
   private static final int DEPTH_IN_FACT = 2;
-  private static final Consumer<Throwable> UNTOLD = cause -> { };
   private static final String OLDER = "this version of the class is older than the state; run the newer class here, "
       + "or let a host that has it lead ('holdfast cluster move'). To roll back, run 'holdfast migrate --to' there";
 
@@ -263,7 +262,6 @@ public final class StateModel {
     private boolean isLossy; // a call has left more in the record than a copy would have, and the class is not strict
     private boolean isOfCall; // a call has left it. Otherwise it was there before, and must open whatever it lacks
     private StateForm<Record> owner; // null unless it is of a plain class
-    private Consumer<Throwable> causes = UNTOLD;
     private Set<Loss> standing = Set.of(); // no call has made these. They do no harm until the state is stored
     private Set<Loss> excused = Set.of(); // these do no harm even then
 
@@ -307,7 +305,7 @@ public final class StateModel {
    * @throws Failed if that throws, or the record is null or has no value
    */
   public Written write(Supplier<?> source) {
-    Written written = convert(source, null, UNTOLD);
+    Written written = convert(source, null);
     if (!showsChanges) {
       try {
         written.standing = CopyCheck.between(written.state, copyToCheck(written)).losses();
@@ -371,23 +369,18 @@ public final class StateModel {
    * @throws Failed as {@link #write(Supplier)}, and if the call of a strict class has changed only what is not written
    */
   public Written write(Supplier<?> source, Written before) {
-    return after(before, convert(source, before, UNTOLD));
+    return after(before, convert(source, before));
   }
 
-  /**
-   * As {@link #write(Supplier, Written)}, for a plain class. Its {@code restore()} may be tried once.
-   *
-   * @param causes gets what was thrown while the state was read, here or in {@link #requireStorable}
-   */
+  /** As {@link #write(Supplier, Written)}, for a plain class. Its {@code restore()} may be tried once. */
   @SuppressWarnings("unchecked") // the record is that of its state()
-  public Written writeOf(StateForm<?> instance, Written before, Consumer<Throwable> causes) {
-    Written written = convert(instance::state, before, causes);
-    written.causes = causes;
+  public Written writeOf(StateForm<?> instance, Written before) {
+    Written written = convert(instance::state, before);
     written.owner = (StateForm<Record>) instance;
     return after(before, written);
   }
 
-  private Written convert(Supplier<?> source, Written before, Consumer<Throwable> causes) {
+  private Written convert(Supplier<?> source, Written before) {
     try {
       Object state = source.get();
       if (state == null) {
@@ -395,7 +388,6 @@ public final class StateModel {
       }
       return toWritten(state, before);
     } catch (RuntimeException | Error e) {
-      causes.accept(e);
       throw cannotBeKept(e);
     }
   }
@@ -476,7 +468,6 @@ public final class StateModel {
         written.spare = copy;
       }
     } catch (RuntimeException | Error e) {
-      written.causes.accept(e);
       throw cannotBeKept(e);
     }
   }

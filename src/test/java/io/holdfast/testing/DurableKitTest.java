@@ -69,9 +69,9 @@ class DurableKitTest {
   }
 
   @Test
-  void aFieldThatDiffersIsNamedThoughNoAnswerShowsIt() {
+  void aReadThatChangesAFieldIsRefusedThoughNoAnswerShowsIt() {
     assertThatThrownBy(DurableKit.of(vertx -> catalog().reading("count")).call("count")::verify)
-        .hasMessageContainingAll("its field lookups was 1, and is restored as 0", "declared to read");
+        .hasMessageContainingAll("the fields have changed while count ran", "declared as reading");
   }
 
   public interface Drawer {
@@ -151,10 +151,10 @@ class DurableKitTest {
   }
 
   @Test
-  void aTimerThatNoHookStartsAgainIsMissed() {
+  void aTimerThatNoHookStartsAgainIsRefused() {
     assertThatThrownBy(DurableKit.of(vertx -> SharedVerticle.durable("sales", Sales.class, () -> new Sales(vertx)))
         .call("offer", "vase").until(Duration.ofSeconds(2), List.of("vase"), "sold")::verify)
-        .hasMessageContainingAll("after a restore, at call 2, sold(): it still returns []", "afterRestore");
+        .hasMessageContainingAll("at call 1", "a call has left a timer behind", "afterRestore");
   }
 
   @Test

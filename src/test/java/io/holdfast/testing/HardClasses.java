@@ -18,6 +18,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeRangeSet;
+import io.holdfast.host.ObjectExecutor;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
 import io.vertx.core.Vertx;
@@ -34,7 +35,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jgrapht.Graph;
 import org.jgrapht.graph.DefaultEdge;
@@ -223,9 +223,9 @@ final class HardClasses {
     }
   }
 
-  /** A thread of its own changes it. One atomic field has the result, so that no state is half changed. */
+  /** The tasks of its executor change it. */
   public static final class Adder implements AutoCloseable {
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final ExecutorService thread = ObjectExecutor.current();
     private final Queue<Long> submitted = new ConcurrentLinkedQueue<>();
     private final AtomicLong sum = new AtomicLong();
 

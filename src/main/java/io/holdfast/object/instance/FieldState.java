@@ -20,7 +20,6 @@ final class FieldState extends InstanceState {
 
   /** @throws HoldfastException if no state of the instance could be stored */
   FieldState(Object instance, FieldChoice choice, InstanceFactory factory, SharedLayouts shared) {
-    super(instance);
     type = instance.getClass().getName();
     try {
       fields = new DurableFields(instance, choice, factory, shared);
@@ -93,7 +92,6 @@ final class FieldState extends InstanceState {
   }
 
   private HoldfastException cannotBeStored(Throwable why) {
-    noteCause(why);
     String message = "the state of " + type + " cannot be stored: " + reason(why);
     return why instanceof UnfitField unfit && unfit.isTooLarge()
         ? new TooLarge(message + "; keep less in one object" + waysOut) : new Failed("TypeError", message);

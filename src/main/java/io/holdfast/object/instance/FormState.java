@@ -20,7 +20,6 @@ final class FormState extends InstanceState {
 
   @SuppressWarnings("unchecked") // the record is that of its state()
   FormState(Object instance, StateModel form) {
-    super(instance);
     this.instance = (StateForm<Record>) instance;
     this.form = form;
   }
@@ -59,7 +58,7 @@ final class FormState extends InstanceState {
   }
 
   private DictValue read(boolean evenIfSame) {
-    Written state = form.writeOf(instance, known, this::noteCause);
+    Written state = form.writeOf(instance, known);
     if (state.isSameAs(known) && !evenIfSame) {
       return null;
     }

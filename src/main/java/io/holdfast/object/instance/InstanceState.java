@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
-import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
@@ -21,17 +20,10 @@ abstract sealed class InstanceState permits FormState, FieldState {
   record Look(DictValue changed, HoldfastException refused, HoldfastException lost) {
   }
 
-  /** Another thread was changing the state, so the call has to look again. */
-  private static final Look RACED = new Look(null, null, null);
-
   /** What was read before the call's result reached the object, which takes it with that result. */
   Look ahead;
-  /** Null unless a {@link ChangeWatch} has the state. It then also repeats a look that has lost a race. */
+  /** Null unless a {@link ChangeWatch} has the state. */
   Runnable beforeLook;
-  /** Runs when the state was read and can be stored, before any other code of the instance. */
-  Runnable afterRead = () -> { };
-  private final Class<?> type;
-  private boolean wasRaced;
   /** Gives the instance its proxies and listeners back. */
   ReferenceScope scope = ReferenceScope.NONE;
   /** The most bytes of JSON that a change may leave. It does not apply to a stored state that is taken. */
@@ -42,14 +34,6 @@ abstract sealed class InstanceState permits FormState, FieldState {
   private int bytesWithoutCall; // as the latest such change has left them, until a call changes the state
   /** Ends the message about a state that is too large. */
   String waysOut = "";
-
-  InstanceState(Object instance) {
-    type = instance.getClass();
-  }
-
-  final boolean isCloseable() {
-    return AutoCloseable.class.isAssignableFrom(type);
-  }
 
   abstract long version();
 
@@ -98,26 +82,8 @@ abstract sealed class InstanceState permits FormState, FieldState {
     return Set.of();
   }
 
-  final List<String> warnings() {
-    return List.of();
-  }
-
-  final void review() {
-  }
-
-  /** Reading the state has failed with this. */
-  final void noteCause(Throwable thrown) {
-    wasRaced = Races.mayExplain(thrown);
-  }
-
-  /** Whether another thread may be the reason that the latest {@link #compare} has failed. */
-  final boolean wasRaced() {
-    return wasRaced;
-  }
-
   /** As {@link #changedWithoutCall}, in the scope of the state. */
   final DictValue compare() {
-    wasRaced = false;
     isComparing = true;
     DictValue changed;
     try {
@@ -126,43 +92,28 @@ abstract sealed class InstanceState permits FormState, FieldState {
       isComparing = false;
     }
     bytesWithoutCall = changed == null ? bytesWithoutCall : StateSize.of(changed);
-    afterRead.run();
     return changed;
   }
 
   /** Reads the state after a call. */
   final Look look() {
-    return look(false);
+    if (beforeLook != null) {
+      beforeLook.run();
+    }
+    return scope.apply(this::lookInScope);
   }
 
   /** The same, into {@link #ahead}. */
   final void lookAhead() {
-    ahead = look(beforeLook != null);
+    ahead = look();
   }
 
-  /** Whether the look ahead has to be repeated. */
-  final boolean hasLostRace() {
-    return ahead == RACED;
-  }
-
-  private Look look(boolean mayRepeat) {
-    wasRaced = false;
-    if (beforeLook != null) {
-      beforeLook.run();
-    }
-    return scope.apply(() -> lookInScope(mayRepeat));
-  }
-
-  private Look lookInScope(boolean mayRepeat) {
+  private Look lookInScope() {
     try {
       Look found = new Look(changed(), null, null);
       bytesWithoutCall = found.changed == null ? bytesWithoutCall : 0;
-      afterRead.run();
       return found;
     } catch (HoldfastException unkept) {
-      if (mayRepeat && wasRaced) {
-        return RACED;
-      }
       String message = "the call ran, but its changes were taken back: " + unkept.getMessage();
       return new Look(null, unkept instanceof Failed failed ? new Failed(failed.type(), message)
           : HoldfastException.of(unkept.code(), message), putBack(unkept));

@@ -261,7 +261,7 @@ public final class Recipe implements Cloneable {
       return !storesFields ? null : new FieldState(instance, fields.withBeans(beans.get()), new Factory(),
           shared == null ? null : shared.fields);
     } else if (shared == null || !shared.hasForms()) {
-      requireDeclarations();
+      requireDeclaredFields(instance.getClass(), null);
     }
     try {
       return new FormState(instance,
@@ -313,12 +313,21 @@ public final class Recipe implements Cloneable {
    * @throws Failed with all fields that need a declaration
    */
   public void requireDeclarations() {
+    if (hasState()) {
+      requireDeclaredFields(type, ClosingCode.of(this, type).refusal());
+    }
+  }
+
+  /** @param other a further reason to refuse the class; null for none */
+  private void requireDeclaredFields(Class<?> of, String other) {
     try {
-      if (hasState()) {
-        ClassDoubts.refuse(type, fields);
-      }
+      ClassDoubts.refuse(of, fields);
     } catch (UnfitField unfit) {
-      throw new Failed("TypeError", "the state of " + type.getName() + " cannot be stored: " + unfit.getMessage());
+      throw new Failed("TypeError", "the state of " + of.getName() + " cannot be stored: " + unfit.getMessage()
+          + (other == null ? "" : ". Also, " + other));
+    }
+    if (other != null) {
+      throw new Failed("TypeError", other);
     }
   }
 
@@ -329,7 +338,7 @@ public final class Recipe implements Cloneable {
    */
   public void requireStorableKeys() {
     try {
-      withoutLastingTimers(() -> tryOut(0, null, new StateLayouts()));
+      new Factory().lookAtTwin(instance -> stateOf(instance, new StateLayouts()).first());
     } catch (HoldfastException unfit) {
       if (!isThrownByUser(unfit)) {
         throw unfit;
@@ -351,15 +360,34 @@ public final class Recipe implements Cloneable {
   /** The same for one of many keys. */
   public Trial tryOut(long version, DictValue stored, StateLayouts shared) {
     Object instance = newInstance();
+    boolean hasRealData = false;
     try {
-      InstanceState state = stateOf(instance, shared);
-      if (state == null) {
+      if (!hasState()) {
         return new Trial(null, Set.of());
       }
+      requireRules(instance, shared);
+      InstanceState state = stateOf(instance, shared);
+      hasRealData = stored != null;
       DictValue toStore = stored == null ? state.first() : state.take(version, stored);
       return new Trial(toStore, state.unknown());
     } finally {
-      PlainObject.close(name, instance);
+      if (!hasRealData || !InstanceRules.flushesOnClose(this, instance)) {
+        PlainObject.close(name, instance);
+      }
+    }
+  }
+
+  /** As {@link InstanceRules#require}, but a refusal also lists the fields that need a declaration. */
+  public void requireRules(Object instance, StateLayouts shared) {
+    try {
+      InstanceRules.require(this, instance);
+    } catch (Failed broken) {
+      try {
+        stateOf(instance, shared).first();
+      } catch (Failed undeclared) {
+        throw new Failed("TypeError", broken.arguments().get(0) + ". Also, " + undeclared.arguments().get(0));
+      }
+      throw broken;
     }
   }
 }

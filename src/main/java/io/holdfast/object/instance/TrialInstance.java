@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.object.instance.DescribedInstance.StateBecame;
 import io.holdfast.object.instance.InstanceState.Look;
 import io.holdfast.value.DictValue;
-import java.util.List;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -70,12 +69,6 @@ public final class TrialInstance implements AutoCloseable {
   /** The paths of the fields that come from the factory. */
   public Set<String> leftOut() {
     return state == null ? Set.of() : state.leftOut();
-  }
-
-  /** What a host would log about the state. */
-  public List<String> warnings() {
-    state.review();
-    return state.warnings();
   }
 
   @Override
