@@ -6,6 +6,7 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -265,6 +266,52 @@ class DurableTimersTest extends HostPerTest {
     inTimer(own -> own.ballast = "");
     assertThat(await(objects.call("lamp", "peek", false))).isEqualTo(Value.of(0));
     assertThat(instances).hasValue(1);
+  }
+
+  public interface SizeView {
+    Future<Integer> size();
+  }
+
+  public static class Summary {
+    private int length = -1;
+
+    public int getLength() {
+      return length = 3;
+    }
+  }
+
+  public static class Desk {
+    private final Summary summary = new Summary();
+    private SharedObjects objects;
+    private SizeView other;
+
+    public Summary summary() {
+      return summary;
+    }
+
+    public void link() {
+      other = objects.existing(SizeView.class, "other");
+    }
+
+    public int one() {
+      return 1;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+  void whatHoldfastItselfChangesIsNotBlamedOnAThreadOrARead(ThreadingModel model) {
+    Desk desk = new Desk();
+    desk.objects = objects;
+    deploy(SharedVerticle.durable("desk", Desk.class, () -> desk).reading("one"), model);
+    await(objects.call("desk", "summary")); // converting the result fills a field
+    await(objects.call("desk", "one"));
+    await(objects.call("desk", "link"));
+    await(objects.call("desk", "one"));
+    await(objects.queue("other", String.class).put("item"));
+    await(desk.other.size());
+    await(objects.call("desk", "one"));
+    assertThat(losses.messages()).isEmpty();
   }
 
   // ---------------------------------------------------------------- executors and threads

@@ -187,6 +187,7 @@ final class ChangeWatch extends IdleRounds.Member {
   long lookAfterWrite() {
     long events = references.eventsSoFar();
     state.ahead = made.threads.look(state);
+    made.lastRead = state.ahead.changed() != null ? state.ahead.changed() : made.lastRead;
     eventsRead = events;
     hasUncheckedRead = false;
     return events;
@@ -196,14 +197,19 @@ final class ChangeWatch extends IdleRounds.Member {
   boolean isUnchangedByRead() {
     long events = references.eventsSoFar();
     try {
-      if (timedRead() != null) {
+      DictValue changed = timedRead();
+      if (isReal(changed)) {
         return false;
       }
+      tell(changed, events, null);
+      return true;
     } catch (HoldfastException unread) {
       return false;
     }
-    tell(null, events, null);
-    return true;
+  }
+
+  private boolean isReal(DictValue changed) {
+    return changed != null && !ResolvedProxies.explain(made.lastRead, changed);
   }
 
   /** Where the methods run. */
@@ -339,7 +345,7 @@ final class ChangeWatch extends IdleRounds.Member {
     } catch (HoldfastException unread) {
       unstorable = unread;
     }
-    if ((changed != null || unstorable != null) && !mayBeOwn && !activity.mayHaveRun()) {
+    if (!mayBeOwn && !activity.mayHaveRun() && (unstorable != null || isReal(changed))) {
       refuse(followsRead);
     } else if (unstorable != null) {
       tell(null, eventsRead, unstorable.getMessage() + ". Calls are refused meanwhile");
@@ -361,6 +367,7 @@ final class ChangeWatch extends IdleRounds.Member {
   /** Where the methods run. So the object has it before the result of the next call, which asks for it. */
   private void tell(DictValue changed, long events, String trouble) {
     hasUncheckedRead = false;
+    made.lastRead = changed != null ? changed : made.lastRead;
     if (changed != null || events > eventsRead || trouble != null) {
       eventsRead = events;
       news.accumulateAndGet(new News(changed, events, trouble), (old, next) -> old == null ? next : old.and(next));

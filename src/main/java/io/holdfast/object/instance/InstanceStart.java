@@ -13,6 +13,7 @@ import io.vertx.core.internal.ContextInternal;
 final class InstanceStart {
   InstanceState state; // null for a singleton without a state form
   DictValue toStore; // null if the journal has the instance's state
+  DictValue lastRead; // the latest state that was read, where the methods run
   long eventsRead; // those below this number tell of that state
   InstanceHandlers handlers;
   ForeignThreads threads;
@@ -59,6 +60,7 @@ final class InstanceStart {
     eventsRead = references.eventsSoFar();
     DictValue hooked = recipe.hasHooks() ? threads.compare(own) : null;
     toStore = hooked != null ? hooked : restored;
+    lastRead = toStore != null ? toStore : stored.state();
     state = own;
     return recipe.hasHooks() || handlers.hasAny() ? handlers.afterOverdue(context, wasAway) : Future.succeededFuture();
   }

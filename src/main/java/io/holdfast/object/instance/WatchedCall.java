@@ -55,8 +55,9 @@ final class WatchedCall {
     if (result instanceof Future<?> later && !later.isComplete()) {
       return later.transform(this::endWith);
     }
+    Future<Object> outcome = copied(result instanceof Future<?> done ? done : Future.succeededFuture(result));
     end(runsAlone);
-    return result;
+    return outcome.succeeded() ? outcome.result() : outcome;
   }
 
   /** If the method returns a Future, {@link #endWith} has to follow. */
@@ -82,13 +83,23 @@ final class WatchedCall {
     if (!isOnLoop) {
       watch.activity.excuseThisTask();
     }
-    Future<Object> outcome = done.failed() ? Future.failedFuture(done.cause())
-        : Future.succeededFuture().map(now -> copyOf(done.result()));
+    Future<Object> outcome = copied(done);
     end(runsAlone && !watch.activity.mayHaveRun());
     return outcome;
   }
 
-  /** The result may be a part of the instance, which a timer could change before the object converts it. */
+  private Future<Object> copied(AsyncResult<?> done) {
+    try {
+      return done.failed() ? Future.failedFuture(done.cause()) : Future.succeededFuture(copyOf(done.result()));
+    } catch (RuntimeException tooLarge) {
+      return Future.failedFuture(tooLarge);
+    }
+  }
+
+  /**
+   * The result may be a part of the instance. Converting it later could show a timer's change that is not stored, or
+   * make one itself, as a getter that caches does.
+   */
   private Object copyOf(Object result) {
     return result == null || result instanceof Number || result instanceof String || result instanceof Boolean
         || result == PlainMethod.ITSELF || operation.plain().returnsReference() ? result
