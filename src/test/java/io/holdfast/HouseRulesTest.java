@@ -190,7 +190,7 @@ class HouseRulesTest {
     assertThat(classesWith("executeBlocking\\w*\\(|::executeBlocking|blockingHandler\\(|\\.fileSystem\\(\\)"
         + "|[wW]orkerPool\\(\\)|commonPool\\(|parallelStream\\(")).as("use OwnThreads")
         .containsExactlyInAnyOrder("Actors", "ContextActivity", "ObjectVerticle", "ObjectWorkers", "SpareWorkers",
-            "Recipe", "KitInstance");
+            "KitInstance");
   }
 
   /** The exceptions read what older versions or other libraries say, or which object an error is about. */

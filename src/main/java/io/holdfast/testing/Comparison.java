@@ -113,8 +113,8 @@ public final class Comparison {
   /** Restores after every call. Returns what the new JVM needs. */
   List<Seen> inFirstJvm(List<ScriptedCall> script) {
     if (recipe.isPerKey() && script.stream().anyMatch(ScriptedCall::waits)) {
-      warnings.add("the test waits for a change outside a call, which an object of perKey loses if it leaves the heap "
-          + "first. Let the method return a Future that completes after the change");
+      warnings.add("the test waits for a change outside a call, which an object of perKey never stores. "
+          + "Let the method return a Future that completes after the change");
     }
     List<KitAnswer> before = localAnswers(script);
     List<Outcome> outcomes = new ArrayList<>();

@@ -118,7 +118,7 @@ final class KitInstance implements AutoCloseable {
   private void newTrial() {
     trial = new TrialInstance(recipe);
     handlers.countTimersOf(trial.instance().getClass());
-    InstanceRules.require(recipe, trial.instance());
+    recipe.requireRules(trial.instance(), layouts);
   }
 
   /** Makes an instance only to look at it. No hook runs, because a hook may change the fields. */

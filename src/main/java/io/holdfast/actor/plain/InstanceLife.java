@@ -114,7 +114,7 @@ final class InstanceLife {
   }
 
   private KeyedInstance newInstance() {
-    return new KeyedInstance(type.recipe.forKey(home.key()), type.layoutsOf(home.clock()), scope, type::warn);
+    return new KeyedInstance(type.recipe.forKey(home.key()), type.layoutsOf(home.clock()), scope);
   }
 
   /** Makes a further instance for a look at its state. It gets no call, and no hook runs. */

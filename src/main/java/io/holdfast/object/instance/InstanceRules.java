@@ -40,7 +40,7 @@ public final class InstanceRules {
 
   public static String changedByRead(OperationModel operation) {
     return "the fields have changed while " + operation.name() + " ran, which is declared as reading. Remove that "
-        + "method from reading(), or mark a field transient that only caches";
+        + "method from reading(), or name a field that only caches in without()";
   }
 
   /** Whether {@code close()} sends what the fields hold, so that it must not run on a copy of a real state. */

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.DictValue;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -17,16 +16,14 @@ public final class KeyedInstance {
   private final Recipe recipe;
   private final StateLayouts layouts;
   private final ReferenceScope scope;
-  private final Consumer<String> warnings;
   private final Object instance;
   private InstanceState state; // null until it has begun
 
-  /** Calls the factory. @param warnings gets sentences for the author of the class, perhaps more than once */
-  public KeyedInstance(Recipe ofKey, StateLayouts layouts, ReferenceScope scope, Consumer<String> warnings) {
+  /** Calls the factory. */
+  public KeyedInstance(Recipe ofKey, StateLayouts layouts, ReferenceScope scope) {
     recipe = ofKey;
     this.layouts = layouts;
     this.scope = scope;
-    this.warnings = warnings;
     instance = recipe.newInstance();
   }
 

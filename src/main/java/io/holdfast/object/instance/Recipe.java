@@ -334,11 +334,13 @@ public final class Recipe implements Cloneable {
   /**
    * Looks at the instance of a made-up key, so that a deployment fails before the first call would. Runs the factory.
    *
-   * @throws HoldfastException if no key could be stored. A factory that throws may be right to refuse that key
+   * @throws HoldfastException if no key could be stored. A factory that throws or returns null may be right to refuse
+   *     that key
    */
   public void requireStorableKeys() {
     try {
-      new Factory().lookAtTwin(instance -> stateOf(instance, new StateLayouts()).first());
+      with(copy -> copy.factory = () -> Objects.requireNonNull(factory.get())).new Factory()
+          .lookAtTwin(instance -> stateOf(instance, new StateLayouts()).first());
     } catch (HoldfastException unfit) {
       if (!isThrownByUser(unfit)) {
         throw unfit;
@@ -383,7 +385,7 @@ public final class Recipe implements Cloneable {
       InstanceRules.require(this, instance);
     } catch (Failed broken) {
       try {
-        stateOf(instance, shared).first();
+        Optional.ofNullable(stateOf(instance, shared)).ifPresent(InstanceState::first);
       } catch (Failed undeclared) {
         throw new Failed("TypeError", broken.arguments().get(0) + ". Also, " + undeclared.arguments().get(0));
       }
