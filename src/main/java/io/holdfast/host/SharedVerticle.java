@@ -170,7 +170,8 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns a durable object for which these fields are state, and come back as they were stored. Name a field here
-   * when Holdfast cannot tell, as for a repository that the factory was handed.
+   * when Holdfast cannot tell, as for a repository that the factory was handed. If {@code close()} flushes a field that
+   * is named here, the state is stored once more after it.
    *
    * @param fields as for {@link #without}
    * @throws IllegalStateException for any other kind of object
@@ -192,7 +193,7 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns a durable object whose class has given up these fields, and has not renamed them. Their stored values are
-   * kept for a rollback, but no longer read.
+   * deleted.
    *
    * @param fields their former names, as for {@link #without}
    * @throws IllegalStateException for any other kind of object

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What "Will my class work?" in docs/durable-objects.md recommends finds the mistake of its line. */
+/** The kit and the host find the mistakes that docs/durable-objects.md describes. */
 class ChecklistTest extends HostPerTest {
   /** The timer of the guide's Seats. */
   public static class Holds {

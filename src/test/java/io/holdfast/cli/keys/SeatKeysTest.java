@@ -8,6 +8,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedTopic;
 import io.holdfast.value.Value;
@@ -21,6 +22,12 @@ import org.junit.jupiter.api.Test;
 /** The manual's seat, which has a schedule instead of a timer, and a topic instead of listeners. */
 class SeatKeysTest extends HostPerTest {
   public static class Seat {
+    @SharedType("seat")
+    public interface View {
+      Future<Boolean> hold(String who, long seconds);
+      Future<Long> expire();
+    }
+
     private final transient SharedObjects objects;
     private final String key;
     private String customer;
@@ -36,7 +43,7 @@ class SeatKeysTest extends HostPerTest {
       }
       customer = who;   // taken back if the Future fails
       return objects.schedule("expiry")
-          .after(key, Duration.ofSeconds(seconds), ObjectCall.of("seat/" + key, "expire")).map(true);
+          .after(key, Duration.ofSeconds(seconds), ObjectCall.of(View.class, key, View::expire)).map(true);
     }
 
     public Future<Long> expire() {
@@ -65,6 +72,16 @@ class SeatKeysTest extends HostPerTest {
     assertThat(await(free.next("display", 100, Wait.forever())).messages()).containsExactly("A1");
     assertThat(await(objects.call("seat/A1", "hold", "bob", 3600))).isEqualTo(Value.of(true));
     assertThat(await(objects.call("seat/A1", "hold", "eve", 3600))).isEqualTo(Value.of(false));
+  }
+
+  @Test
+  void aKeyMayBeAnyText() {
+    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, key -> new Seat(objects, key))));
+    SharedTopic<String> free = objects.topic("free", String.class);
+    await(free.subscribe("display"));
+
+    assertThat(await(objects.actor(Seat.View.class, "d'arcy").hold("ann", 0))).isTrue();
+    assertThat(await(free.next("display", 100, Wait.forever())).messages()).containsExactly("d'arcy");
   }
 
   @Test
