@@ -1,7 +1,5 @@
 package io.holdfast.model.fields;
 
-import static io.holdfast.model.fields.FieldWriter.ANY;
-
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.fields.FieldLayout.Holding;
@@ -21,11 +19,20 @@ import java.util.concurrent.atomic.AtomicReference;
  * class. The type by which a value is read does not tell: an object that is reachable twice is read as {@code Object}.
  */
 final class Bounds {
+  static final JavaType ANY = TypeFactory.unknownType();
   private static final List<Class<?>> OF_ONE_TYPE = List.of(Optional.class, AtomicReference.class, Iterable.class);
   private static final List<Class<?>> OF_ANYTHING = List.of(ArrayList.class, JsonObject.class, JsonArray.class,
       AbstractMap.SimpleEntry.class, AbstractMap.SimpleImmutableEntry.class);
 
   private Bounds() {
+  }
+
+  static JavaType itemType(JavaType declared) {
+    return declared.isContainerType() && declared.getContentType() != null ? declared.getContentType() : ANY;
+  }
+
+  static JavaType keyType(JavaType declared) {
+    return declared.isMapLikeType() ? declared.getKeyType() : ANY;
   }
 
   /** Classes of the JDK come from its tables, and an array has no code. */
@@ -46,7 +53,7 @@ final class Bounds {
   /** A place that holds no collection admits no more by way of one. */
   static JavaType ofItems(JavaType bound) {
     Class<?> type = bound.getRawClass();
-    return bound.isContainerType() ? FieldWriter.itemType(bound)
+    return bound.isContainerType() ? itemType(bound)
         : OF_ONE_TYPE.contains(type) ? bound.containedTypeOrUnknown(0)
         : OF_ANYTHING.stream().anyMatch(type::isAssignableFrom) || type.getName().equals(PropertyChanges.SUPPORT) ? ANY
         : bound;

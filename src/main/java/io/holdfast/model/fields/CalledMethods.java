@@ -18,7 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class CalledMethods {
   /** Guava's clocks wrap the JDK's. */
   private static final Set<String> NANO_TIME = Set.of("java.lang.System.nanoTime",
-      "com.google.common.base.Ticker.read", "com.google.common.util.concurrent.RateLimiter$SleepingStopwatch.readMicros");
+      "com.google.common.base.Ticker.read",
+      "com.google.common.util.concurrent.RateLimiter$SleepingStopwatch.readMicros");
   private static final ClassValue<List<Use>> USES = new PerClass<>(type ->
       Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).filter(each -> !RemoteTypes.isOfJdk(each))
           .flatMap(each -> JdkAccess.usesOf(each).stream()).distinct().toList());

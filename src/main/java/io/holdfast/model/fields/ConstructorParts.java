@@ -1,7 +1,7 @@
 package io.holdfast.model.fields;
 
-import static io.holdfast.model.fields.FieldWriter.itemType;
-import static io.holdfast.model.fields.FieldWriter.keyType;
+import static io.holdfast.model.fields.Bounds.itemType;
+import static io.holdfast.model.fields.Bounds.keyType;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.SortedParts;

@@ -54,7 +54,12 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
 
   /** Whether a class has neither the vendor nor the jar of the factory. */
   boolean isForeign(Class<?> type) {
-    return author != null && !HandedObjects.isBeside(type, author);
+    return author != null && !isBeside(type, author);
+  }
+
+  static boolean isBeside(Class<?> type, Class<?> own) {
+    return !RemoteTypes.isOfJdk(type) && (type.getProtectionDomain() == own.getProtectionDomain()
+        || RemoteTypes.vendorOf(type.getName()).equals(RemoteTypes.vendorOf(own.getName())));
   }
 
   /**

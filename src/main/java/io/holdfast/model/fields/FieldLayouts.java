@@ -133,7 +133,7 @@ final class FieldLayouts {
     Class<?> type = classNames.require(name, declared == Object.class ? bound.getRawClass() : declared);
     boolean isEnum = Enum.class.isAssignableFrom(type);
     if (isEnum && !Bounds.admit(bound, type)) {
-      Bounds.require(declared == Object.class ? bound : FieldWriter.ANY, type);
+      Bounds.require(declared == Object.class ? bound : Bounds.ANY, type);
       return of(String.class); // a field of another enum, or of text, takes the constant's name
     } else if (!isEnum && JdkContainers.of(type) == null && JdkScalars.of(type) == null) {
       Bounds.require(bound, type);

@@ -1,6 +1,6 @@
 package io.holdfast.model.fields;
 
-import static io.holdfast.model.fields.FieldWriter.ANY;
+import static io.holdfast.model.fields.Bounds.ANY;
 import static io.holdfast.model.fields.StateKeys.CLASS;
 import static io.holdfast.model.fields.StateKeys.DATA;
 import static io.holdfast.model.fields.StateKeys.ENTRIES;
@@ -448,7 +448,7 @@ final class FieldReader {
   private Object empty(Items items, Value rule, JavaType declared) {
     Object own = rule != null ? part("comparator()", rule, ANY, COMPARATOR, null)
         : items.name().startsWith("java.util.Enum")
-        ? (items.isMap() ? FieldWriter.keyType(declared) : FieldWriter.itemType(declared)).getRawClass() : null;
+        ? (items.isMap() ? Bounds.keyType(declared) : Bounds.itemType(declared)).getRawClass() : null;
     if (own instanceof Class<?> ofKeys) {
       Bounds.require(Bounds.ofKeys(bound), ofKeys);
     }
@@ -468,18 +468,18 @@ final class FieldReader {
     List<Object> items = new ArrayList<>();
     JavaType ofKeys = Bounds.ofKeys(admitted);
     JavaType ofItems = Bounds.ofItems(admitted);
-    JavaType item = FieldWriter.itemType(declared);
+    JavaType item = Bounds.itemType(declared);
     if (contents instanceof ListValue list && (!isMap || contents != stored)) {
       for (Value each : list.items()) {
         if (isMap) {
-          items.add(item("keySet()", ((ListValue) each).items().get(0), FieldWriter.keyType(declared), ofKeys));
+          items.add(item("keySet()", ((ListValue) each).items().get(0), Bounds.keyType(declared), ofKeys));
         }
         items.add(item(UnfitField.ITEM, isMap ? ((ListValue) each).items().get(1) : each, item, ofItems));
       }
     } else if (isMap && contents instanceof DictValue entries && entries.get(ITEMS) == null
         && entries.get(CLASS) == null) {
       entries.entries().forEach((key, value) -> {
-        items.add(item("keySet()", key, FieldWriter.keyType(declared), ofKeys));
+        items.add(item("keySet()", key, Bounds.keyType(declared), ofKeys));
         items.add(item(UnfitField.ITEM, value, item, ofItems));
       });
     } else {

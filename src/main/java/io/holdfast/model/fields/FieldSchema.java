@@ -58,9 +58,9 @@ public final class FieldSchema {
       return name.isEmpty() ? ofObject(type) : DictValue.of();
     }
     // A class that extends a collection may have itself as its items.
-    DictValue item = name.isEmpty() && !type.isArray() ? DictValue.of() : describe(FieldWriter.itemType(declared));
+    DictValue item = name.isEmpty() && !type.isArray() ? DictValue.of() : describe(Bounds.itemType(declared));
     return !declared.isMapLikeType() ? DictValue.of("items", item) : DictValue.of("additionalProperties", item,
-        "propertyNames", name.isEmpty() ? DictValue.of() : describe(FieldWriter.keyType(declared)));
+        "propertyNames", name.isEmpty() ? DictValue.of() : describe(Bounds.keyType(declared)));
   }
 
   private DictValue ofObject(Class<?> type) {

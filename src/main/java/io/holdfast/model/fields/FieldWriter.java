@@ -1,5 +1,8 @@
 package io.holdfast.model.fields;
 
+import static io.holdfast.model.fields.Bounds.ANY;
+import static io.holdfast.model.fields.Bounds.itemType;
+import static io.holdfast.model.fields.Bounds.keyType;
 import static io.holdfast.model.fields.StateKeys.CLASS;
 import static io.holdfast.model.fields.StateKeys.DATA;
 import static io.holdfast.model.fields.StateKeys.ENTRIES;
@@ -51,7 +54,6 @@ import java.util.Set;
 
 /** One pass that writes the fields of an instance as JSON. */
 final class FieldWriter {
-  static final JavaType ANY = TypeFactory.unknownType();
   /** From this depth on, an object is written at the top of the state. A linked list is as deep as it is long. */
   private static final int DEEP = 40;
   /** The same for a record. That is later, because constructors and constants want their records whole. */
@@ -433,14 +435,6 @@ final class FieldWriter {
       return declared.getKeyType().getRawClass();
     }
     return rule;
-  }
-
-  static JavaType itemType(JavaType declared) {
-    return declared.isContainerType() && declared.getContentType() != null ? declared.getContentType() : ANY;
-  }
-
-  static JavaType keyType(JavaType declared) {
-    return declared.isMapLikeType() ? declared.getKeyType() : ANY;
   }
 
   /** An array of a generic class may be an {@code Object[]} whatever it is declared as. */

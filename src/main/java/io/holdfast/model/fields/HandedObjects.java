@@ -26,7 +26,8 @@ final class HandedObjects {
       return;
     }
     Class<?> author = CalledMethods.sourceOf(factory.getClass());
-    ObjectParts parts = new ObjectParts(type -> isBeside(type, author) || isBeside(type, root));
+    ObjectParts parts =
+        new ObjectParts(type -> FieldChoice.isBeside(type, author) || FieldChoice.isBeside(type, root));
     add(List.of(factory), parts, root, true);
     if (author != root) { // a constant that the class itself uses is a marker, and keeps its identity
       List<Field> ofRoot = CalledMethods.staticFieldsOf(root).toList();
@@ -54,11 +55,6 @@ final class HandedObjects {
         // They belong to the application, whose threads may be changing them.
       }
     }
-  }
-
-  static boolean isBeside(Class<?> type, Class<?> own) {
-    return !RemoteTypes.isOfJdk(type) && (type.getProtectionDomain() == own.getProtectionDomain()
-        || RemoteTypes.vendorOf(type.getName()).equals(RemoteTypes.vendorOf(own.getName())));
   }
 
   boolean include(Object object) {

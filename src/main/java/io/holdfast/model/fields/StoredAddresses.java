@@ -41,7 +41,7 @@ final class StoredAddresses {
 
   /** Whether a field of this type holds an address, or an array, collection or map of them. */
   static boolean areDeclared(JavaType declared) {
-    Class<?> type = (declared.isContainerType() ? FieldWriter.itemType(declared) : declared).getRawClass();
+    Class<?> type = (declared.isContainerType() ? Bounds.itemType(declared) : declared).getRawClass();
     return type == SocketAddress.class || type == HostAndPort.class;
   }
 

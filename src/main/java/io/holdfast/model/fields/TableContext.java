@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  */
 record TableContext(ObjectLayout fixed, ObjectLayout suspect, ObjectLayout rebuilt) {
   static final TableContext NONE = new TableContext(null, null, null);
-  private static final Pattern HASH_FIELD = Pattern.compile("(?i)_?(cached|memoized|precomputed)?_?hash_?(code|value|cache)?");
+  private static final Pattern HASH_FIELD =
+      Pattern.compile("(?i)_?(cached|memoized|precomputed)?_?hash_?(code|value|cache)?");
 
   /** Whether a class looks like a hash table of another kind, or caches its own hash code. */
   static boolean seemsToKeepCodes(ObjectLayout layout) {

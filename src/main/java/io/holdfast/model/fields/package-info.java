@@ -19,7 +19,7 @@
  *       LibraryTables} does that for libraries, and {@code TableContext} tells a writer where that is not possible.
  *   <li>{@code StaticConstants} keep their identity. {@code StoredClasses} finds a class by its name, and
  *       {@code Bounds} says whether its place admits it.
- *   <li>A field whose copy may differ, although the class may be right, is one of the {@code FieldDoubts}. It is refused
+ *   <li>A field whose copy may differ, though the class may be right, is one of the {@code FieldDoubts}. It is refused
  *       until the {@code FieldChoice} declares it. {@code ClassDoubts} come from the class alone, {@code FactoryDoubts}
  *       from a new instance, and those of {@code UnstoredFields} from a call. A restore adds {@code FieldChanges} and
  *       {@code FactorySettings}. <b>What a write accepts, a restore by the same code must accept too</b>, or the
