@@ -1,4 +1,4 @@
-"""The actors of src/test/released/odd/python answer and store as they did in the releases, whose data they read."""
+"""The actors of src/test/released/odd/python read the data of the releases, and are refused what would lose some."""
 import json
 import os
 import pathlib
@@ -17,7 +17,7 @@ from .programs import LATEST_S
 TABLE = pathlib.Path(PACKAGES).parents[1] / "src/test/released/odd/python"
 KEY = "the-key-of-the-odd-actors"
 OF_0_3, OF_0_4 = (json.loads((TABLE / name).read_text()) for name in ("2fe021ff.json", "49d6d624.json"))
-# Their plain data contradicts their annotations. A strict class is refused that, because it looks like a changed type.
+# Their plain data contradicts their annotations. That is refused, because it looks like a changed type.
 MISTYPED = "list_under_dict", "unfit_plain_data"
 
 
@@ -52,58 +52,40 @@ class OnReleasedData(unittest.TestCase):
         cls.m = holdfast.Manager(cls.address, KEY.encode())
         cls.addClassCleanup(cls.m.shutdown)
 
-    def play(self, as_in_0_3: set[str], **environment: str) -> tuple[dict[str, Any], str]:
-        """@param as_in_0_3: verdicts; the others must be as in 0.4. @return what has happened, and the worker's log"""
+    def play(self) -> dict[str, Any]:
+        """The answers must be those of 0.4, or of 0.3 where 0.4 had a bug. @return what has happened"""
         key = self._testMethodName
         ended = subprocess.run([sys.executable, "-B", TABLE / "play.py", self.address, key, *self.modules],
-                               env=dict(os.environ, PYTHONPATH=PACKAGES, HOLDFAST_AUTHKEY=KEY, **environment),
+                               env=dict(os.environ, PYTHONPATH=PACKAGES, HOLDFAST_AUTHKEY=KEY),
                                capture_output=True, text=True, timeout=LATEST_S)
         self.assertEqual(0, ended.returncode, ended.stderr)
         played = json.loads(ended.stdout)
         self.assertEqual(self.recorded.keys(), played.keys(), "record the table again")
         for name, now in played.items():
             with self.subTest(name):
-                if "ODD_STRICT" in environment and name in MISTYPED:
+                if name in MISTYPED:
                     self.assertEqual({True}, set(failures(now)))
                     continue
-                wanted = (OF_0_3 if now["verdict"] in as_in_0_3 else OF_0_4)[name]
+                wanted = (OF_0_3 if now["verdict"] == "repaired" else OF_0_4)[name]
                 self.assertEqual((wanted["answers"], wanted["state"]), (now["answers"], now["state"]))
                 if failures(wanted) == failures(self.recorded[name]):  # then both have stored the same changes
                     self.assertEqual(wanted["state"], now.get("recorded_state"))
                 if wanted == self.recorded[name] and wanted["state"] is not None:  # and in the same form
                     self.assertEqual(repr(self.m.state(name, "recorded")), repr(self.m.state(name, key)))
-        return played, ended.stderr
+        return played
 
 
 class OnDataOf03Test(OnReleasedData):
     commit, modules, recorded = "2fe021ff", ("actors_0_3",), OF_0_3
 
-    def test_what_0_4_refused_runs_again_with_one_warning(self) -> None:
-        played, log = self.play({"same", "warns", "repaired"})
-        shown = {each["type"]: each.get("warnings") or [] for each in self.m.host.overview()["actors"]}
-        self.assertEqual({name: played[name]["warnings"] for name in shown}, shown)  # it has a limited number of types
-        self.assertTrue(any(shown.values()))
-        for name, now in played.items():
-            with self.subTest(name):
-                self.assertEqual(int(now["verdict"] == "warns" or name == "list_under_dict"), len(now["warnings"]),
-                                 now["warnings"])
-                for warning in now["warnings"]:
-                    self.assertIn("strict=True", warning)
-                    self.assertEqual(1, log.count(warning))
-
-    def test_with_the_setting_everything_is_as_in_0_3(self) -> None:
-        self.play({"same", "warns", "repaired", "contradicts"}, HOLDFAST_VALUE_FORMS="0.3")
+    def test_the_stored_states_are_read(self) -> None:
+        self.play()
 
 
 class OnDataOf04Test(OnReleasedData):
     commit, modules, recorded = "49d6d624", ("actors_0_3", "actors_0_4"), OF_0_4
 
-    def test_what_ran_in_0_4_runs_as_it_did(self) -> None:
-        played, _ = self.play({"warns", "repaired"})
-        self.assertEqual(["list_under_dict"],
-                         [name for name, now in played.items() if now["warnings"] and now["verdict"] != "warns"])
-
-    def test_a_strict_class_is_refused_what_0_4_refused_whatever_the_setting_says(self) -> None:
-        played, _ = self.play({"repaired"}, ODD_STRICT="1", HOLDFAST_VALUE_FORMS="0.3")
+    def test_the_stored_states_are_read_and_what_would_lose_data_is_refused(self) -> None:
+        played = self.play()
         self.assertEqual({"raises"}, {answer.split()[0] for now in played.values() if now["verdict"] == "warns"
                                       for answer in now["answers"]})

@@ -34,23 +34,19 @@ class OddResultsTest(unittest.TestCase):
     maxDiff = None
 
     @real_processes()
-    def play(self, forms: str, as_in_0_5: list[str]) -> str:
+    def play(self, as_in_0_5: list[str]) -> str:
         """All other answers must be those of 0.6. @return the log"""
         ended = subprocess.run([sys.executable, "-B", PROGRAMS / "play.py", PROGRAMS / "till.jar", *command()],
-                               env=dict(os.environ, PYTHONPATH=PYTHONPATH, HOLDFAST_VALUE_FORMS=forms),
+                               env=dict(os.environ, PYTHONPATH=PYTHONPATH),
                                capture_output=True, text=True, timeout=LATEST_S)
         self.assertEqual(0, ended.returncode, ended.stderr)
         self.assertEqual({**OF_0_6, **{name: OF_0_5[name] for name in as_in_0_5}, **COMPUTED}, answers_in(ended.stdout))
         self.assertNotRegex(ended.stderr, "Private|hunter2")
         return ended.stderr
 
-    def test_with_a_setting_of_0_6_undeclared_fields_stay_hidden_and_the_log_names_each_once(self) -> None:
-        log = self.play("0.4-exact", [name for name in OF_0_5 if name.startswith(("search/", "shop/1/dump"))])
+    def test_undeclared_fields_stay_hidden_and_the_log_names_each_once(self) -> None:
+        log = self.play([name for name in OF_0_5 if name.startswith(("search/", "shop/1/dump"))])
         self.assertEqual(["holder", "city", "street", "club", "insurer"], re.findall("loses the field '(.*?)'", log))
-
-    def test_the_setting_gives_the_results_of_0_5_but_opens_no_pickle(self) -> None:
-        log = self.play("0.4-exact,0.5-results", [name for name in OF_0_5 if OF_0_5[name] != '"a pickle"'])
-        self.assertEqual(["club", "insurer"], re.findall("loses the field '(.*?)'", log))
 
     @mock.patch.dict(actor_names.defined)  # or later private hosts would run these
     def test_the_kit_finds_the_same_actors(self) -> None:

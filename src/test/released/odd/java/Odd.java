@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Calls the odd actors on a host of whichever version is on the class path. It also has what they share. */
 public class Odd {
@@ -71,12 +70,12 @@ public class Odd {
   /** Arguments: the file to write, the data directory, the first step, and the names of tables such as Of03. */
   public static void main(String[] args) throws Exception {
     Files.write(Path.of(args[0]), run(Path.of(args[1]), Integer.parseInt(args[2]),
-        List.of(args).subList(3, args.length), host -> { }));
+        List.of(args).subList(3, args.length)));
   }
 
   /** Returns a line for each actor: its type, its stored state, the answers of three steps, and its state again. */
   @SuppressWarnings("unchecked")
-  public static List<String> run(Path data, int first, List<String> tables, Consumer<Host> atEnd) throws Exception {
+  public static List<String> run(Path data, int first, List<String> tables) throws Exception {
     Actors actors = Actors.of();
     Set<String> types = new TreeSet<>();
     for (String table : tables) {
@@ -104,7 +103,6 @@ public class Odd {
         cells.add(stored(objects, type));
         lines.add(String.join(" | ", cells));
       }
-      atEnd.accept(host);
       objects.close().await();
       host.stop().await();
       return lines;

@@ -1,6 +1,6 @@
 """Calls every actor of the table, and prints what happened as JSON: play.py ADDRESS KEY MODULE...
 
-This process is the worker, too. It uses the client on PYTHONPATH, which may be that of any release from 0.3 on."""
+This process is the worker, too."""
 import importlib
 import json
 import os
@@ -34,8 +34,7 @@ def play(manager: Any, key: str) -> Dict[str, Any]:
             answers = [answer(lambda: each.call(actor)) for _ in range(CALLS)]
             played[name] = {"verdict": each.verdict, "answers": answers, "state": answer(actor.look)}
             if key != "recorded":
-                played[name].update(recorded_state=answer(manager.actor(each.kind, "recorded").look),
-                                    warnings=holdfast.ActorKit(each.kind, key).warnings())
+                played[name].update(recorded_state=answer(manager.actor(each.kind, "recorded").look))
     return played
 
 

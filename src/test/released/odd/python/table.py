@@ -1,14 +1,13 @@
-"""What the rows of the table have in common. This runs with the client of every release from 0.3 on."""
-import os
+"""What the rows of the table have in common."""
 import typing
 from typing import Any, Callable, Dict, NamedTuple
 
 import holdfast
 
 SAME = "same"  # every release that can run it gives the same answers
-WARNS = "warns"  # 0.4 refused it. It runs as in 0.3 with a warning, and is refused if it is strict
-REPAIRED = "repaired"  # it met a bug of 0.4. It runs as in 0.3, also if it is strict
-CONTRADICTS = "contradicts"  # it runs as in 0.4, and with HOLDFAST_VALUE_FORMS=0.3 as in 0.3
+WARNS = "warns"  # it would lose data, and is refused as in 0.4
+REPAIRED = "repaired"  # it met a bug of 0.4. It runs as in 0.3
+CONTRADICTS = "contradicts"  # the releases differ, and it runs as in 0.4
 Call = Callable[[Any], Any]  # takes the proxy of an actor
 
 
@@ -28,7 +27,7 @@ def row(verdict: str, call: Call = lambda actor: actor.do()) -> Callable[[Any], 
     return add
 
 
-class Odd(holdfast.Actor, **({"strict": True} if os.environ.get("ODD_STRICT") else {})):
+class Odd(holdfast.Actor, strict=True):
     calls: int = 0
 
     @holdfast.reads

@@ -9,7 +9,6 @@ import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.Closing;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsCluster(electionTimeoutMs = 2_000)
 @Tag("lane:rescues") @Tag("journal") @Tag("journal/raft")
 class EraseClusterIT {
-  private static final Path RELEASED = Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath();
   private static final List<String> PATIENTS = List.of("--actors", PatientActor.class.getName(), "--classpath",
       Path.of("target/test-classes").toAbsolutePath().toString());
 
@@ -62,29 +59,6 @@ class EraseClusterIT {
     TestHost.startAll(hosts);
     MarkedData.assertTheRestIsWhole(hosts.get(1).connect(vertx));
     assertErased(hosts);
-  }
-
-  @Test
-  void aHostOfTheLatestReleaseIsNamedAndGoesOn() throws Exception {
-    prepare(List.of());
-    TestHost first = hosts.get(0);
-    TestHost released = hosts.get(2);
-    released.replaceVersion(RELEASED.toString()); // with the libraries of this version
-    TestHost.startAll(hosts);
-    SharedObjects client = first.connect(vertx);
-    client.host().clusterMove(Optional.of(first.address("cluster"))).await();
-    client.dict("addresses", String.class, String.class).set("ann", "GONE-address").await();
-    client.dict("addresses", String.class, String.class).delete("ann").await();
-
-    Ended incomplete = first.run("erase");
-
-    assertThat(incomplete.code()).as("%s", incomplete).isEqualTo(1);
-    assertThat(String.join("\n", incomplete.out())).contains("(" + released.address("cluster") + "): failed",
-        "upgrade it", "on 1 of 3 hosts");
-    assertErased(hosts.subList(0, 2));
-    client.host().clusterMove(Optional.of(released.address("cluster"))).await();
-    assertThat(client.counter("later").add().await()).isEqualTo(1);
-    assertThat(String.join("\n", first.run("erase").out())).contains("too old to erase", "on 3 of 3 hosts");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.holdfast.http.Program;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.Release;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -39,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MemoryClusterIT {
   private static final String KEY = "a key of all clients";
   private static final Map<String, String> ENVIRONMENT = Map.of("HOLDFAST_AUTHKEY", KEY);
-  private static final Path RELEASED = Path.of("src/test/released/bf0023e3/host.jar").toAbsolutePath();
-  private static final Path FIRST_THAT_MOVES = Path.of("src/test/released/cdba6df2/host.jar").toAbsolutePath();
   private static final int PAGES = 1_000;
   private static final int PAGE_BYTES = 100_000;
 
@@ -106,22 +105,8 @@ class MemoryClusterIT {
 
   @Test
   @ReleaseTest
-  void besideAHostOfTheLatestReleaseTheLogSaysThatNothingMoves() throws Exception {
-    SharedObjects released = serve(0, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
-    await(released.counter("old").add(1));
-    SharedObjects present = serve(1);
-    await(present.counter("new").add(1));
-    assertThat(await(present.counter("old").add(1))).isEqualTo(2);
-
-    assertThat(hosts.get(1).terminate().ended().err())
-        .anyMatch(line -> line.contains("'new'") && line.contains("nothing can be handed over"));
-    assertThat(await(released.counter("old").add(1))).isEqualTo(3);
-  }
-
-  @Test
-  @ReleaseTest
-  void objectsMoveToAndFromAHostOfTheFirstReleaseThatMovesThem() throws Exception {
-    String released = FIRST_THAT_MOVES + File.pathSeparator + HostJvm.CLASS_PATH;
+  void objectsMoveToAndFromAHostOfTheLatestRelease() throws Exception {
+    String released = Release.LATEST.file("host.jar") + File.pathSeparator + HostJvm.CLASS_PATH;
     SharedObjects first = serve(0, released);
     await(first.counter("hits").add(1));
     for (int page = 0; page < 30; page++) {

@@ -10,11 +10,9 @@ import io.holdfast.actor.Dues;
 import io.holdfast.cli.PreflightOrders.Bank;
 import io.holdfast.cli.PreflightOrders.ClosedBank;
 import io.holdfast.cli.PreflightOrders.FirstActor;
-import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestHost;
 import io.holdfast.model.ObjectCall;
@@ -22,16 +20,13 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,28 +150,6 @@ class PreflightCommandTest {
         "the keys of the entries 'notes' are stored as numbers", "@holdfast.Formerly(\"move\")");
     refused("Python has ended", "no_such_module");
     refused("it has no class of actors", "json");
-  }
-
-  @Test
-  void aReleasedHostIsCheckedAsFarAsItShowsItsValues(@TempDir Path home) throws Exception {
-    String classPath = Stream.concat(Stream.of("src/test/released/49d6d624/host.jar"),
-        Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(each -> each.endsWith(".jar")))
-        .map(each -> Path.of(each).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
-    try (TestHost old = new TestHost(home, List.of("--classpath",
-        Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", FirstActor.class.getName(),
-        "--tasks", ClosedBank.class.getName())).replaceClassPath(classPath).start()) {
-      String at = old.at("bridge");
-      SharedObjects objects = await(SharedObjects.connect(host.vertx, at, TestHost.KEY));
-      await(objects.call("order/1", "place", 5, 2).compose(placed -> objects.call("order/1", "pay")));
-      until("the failures of the task and the message", () -> await(objects.host().failedMessages("", "", 10))
-          .messages().stream().filter(each -> !each.error().isEmpty()).count() == 2);
-      await(objects.close());
-
-      assertThat(String.join("\n", CommandRun.run(home, TestHost.WITH_KEY, "preflight", "--at", at, "--factory",
-          CLASSES + ".careless").out())).contains("bank: 1 task fits", "order: 1 state and 1 failed message fit",
-          "2 entries would be declined", "not checked: what running callers", "not checked: reminders that are not due",
-          "Found 1 problem, but not everything was checked.");
-    }
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.Release;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
 import java.io.File;
@@ -26,16 +27,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What worked with a released version works: its data, its configuration, its examples, clients and commands. See
+ * The data of every release opens, and the configuration, examples, clients and commands of the latest one work. See
  * {@code src/test/released/README.md}.
  */
 @Tag("lane:tools") @Tag("value") @Tag("journal")
 class ReleasedIT {
-  private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
-  private static final String LATEST = "bf7beee3";
+  private static final Path RELEASED = Release.DIRECTORY;
   private static final String OUTPUT = "   # ";
   private static final String BESIDE = " &";
   private static final String KILL = "kill %?";
@@ -54,7 +54,7 @@ class ReleasedIT {
   @Test
   void whatWorkedWithTheLatestReleaseWorks() throws Exception {
     try (LogLines log = new LogLines(Checkpoints.class).withInfo()) {
-      works(LATEST);
+      runPrograms(Release.LATEST);
       assertThat(log.messages()).as("while checkpoints keep their format, a start uses that of the release")
           .anyMatch(line -> line.startsWith("read the checkpoint"));
     }
@@ -62,21 +62,21 @@ class ReleasedIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2", LATEST})
-  void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "V0_[123].*")
+  void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(Release version) throws Exception {
     checkModels(version, "models.py");
   }
 
   @LongTest
   @ParameterizedTest
-  @ValueSource(strings = {"7164afd0", "bf0023e3", "cdba6df2", LATEST})
-  void fieldsThatAReleaseHasStoredAsUnsetStayUnset(String version) throws Exception {
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "V0_[1-5].*")
+  void fieldsThatAReleaseHasStoredAsUnsetStayUnset(Release version) throws Exception {
     checkModels(version, "unset_fields.py");
   }
 
-  private void checkModels(String version, String script) throws Exception {
+  private void checkModels(Release version, String script) throws Exception {
     PythonPackage pydantic = PythonPackage.install("pydantic");
-    unpack(version);
+    version.unpack("files.tar.gz", directory);
     try (TestHost host = TestHost.serve(directory, "--python", "off")) {
       String path = Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder();
       assertThat(PythonScript.run(pydantic.python(), Map.of("PYTHONPATH", path), RELEASED.resolve(script), "check",
@@ -86,51 +86,47 @@ class ReleasedIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0",
-      "bf0023e3", "cdba6df2"})
-  void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
-    works(version);
-  }
-
-  private void unpack(String version) throws Exception {
-    List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
-    assertThat(CommandRun.program(directory, Map.of(), unpack).ended().code()).isZero();
-  }
-
-  private void works(String version) throws Exception {
-    PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
-    unpack(version);
-    Path programs = RELEASED.resolve(version).resolve("programs.jar");
-    if (Files.exists(programs)) {
-      Files.copy(programs, directory.resolve("programs.jar"));
+  @EnumSource
+  void theDataOfAReleaseOpensWhole(Release version) throws Exception {
+    version.unpack("files.tar.gz", directory);
+    try (TestHost host = TestHost.serve(directory, "--classpath",
+        "classes" + File.pathSeparator + Release.LATEST.file("programs.jar"), "--actors", "Postman,Clerk,Courier",
+        "--tasks", "Clerk$JammedPrinter", "--tasks", "Courier$BusyGate", "--deploy", "depot=Courier$Depot",
+        "--deploy", "bob=DurableEmployeeExample$Employee")) {
+      checkData(version, host);
+      run("./holdfast call bob raise 10   # 1210.0", "");
+      if (version.isAtLeast(Release.V0_3)) {
+        assertThat(CommandRun.run(directory, Map.of(), "state", "--at", bridge, "employee/bob").out().toString())
+            .contains("51000");
+      }
     }
+  }
+
+  private void checkData(Release version, TestHost host) throws Exception {
+    PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
     working = directory;
-    List<String> commands = Files.readAllLines(RELEASED.resolve(version).resolve("programs.txt"));
+    bridge = host.at("bridge");
+    python = host.at("python");
+    Path key = directory.resolve("data/authkey");
+    assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python, key))
+        .last().asString().endsWith("values are there");
+    for (String script : version.scriptsOfWork()) {
+      assertThat(PythonScript.run(interpreter, RELEASED.resolve(script), "check", bridge, key))
+          .last().isEqualTo("all work is done");
+    }
+  }
+
+  private void runPrograms(Release version) throws Exception {
+    PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
+    version.unpack("files.tar.gz", directory);
+    Files.copy(version.file("programs.jar"), directory.resolve("programs.jar"));
+    List<String> commands = Files.readAllLines(version.file("programs.txt"));
     List<String> serve = new ArrayList<>(List.of("--config", "conf/holdfast.json"));
     // The upgrade step for a deployed class without a state form.
     String upgraded = commands.get(0).replaceAll("--deploy \\w+=(java\\.\\S+|Chat\\b)", "$0,durability=memory");
     serve.addAll(List.of(upgraded.replace("./holdfast serve ", "").split(" ")));
     try (TestHost host = TestHost.serve(directory, serve.toArray(String[]::new))) {
-      bridge = host.at("bridge");
-      python = host.at("python");
-      assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
-          directory.resolve("data/authkey"))).last().asString().endsWith("values are there");
-      if (commands.get(0).contains("Postman")) {
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("pending.py"), "check", bridge,
-            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
-      }
-      if (commands.get(0).contains("Clerk")) {
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
-            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
-      }
-      if (commands.get(0).contains("Courier")) {
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("couriers.py"), "check", bridge,
-            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
-      }
-      if (String.join("\n", commands).contains("released_overflowed")) {
-        assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
-            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
-      }
+      checkData(version, host);
       for (String command : commands.subList(1, commands.size())) {
         run(command, interpreter.program().toString());
       }

@@ -52,32 +52,25 @@ class ReleasedPastIT {
   @ValueSource(strings = {"java", "python"})
   @ReleaseTest
   void theUsualChangesUnder04GiveItsAnswers(String language) throws Exception {
-    compare(V04, language, "", USUAL);
+    compare(V04, language, USUAL);
   }
 
   @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"java", "python"})
   void classesThatChangedUnder04GiveItsAnswers(String language) throws Exception {
-    compare(V04, language, "", ALL);
-  }
-
-  @ReleaseTest
-  @ParameterizedTest
-  @ValueSource(strings = {"java", "python"})
-  void theSettingGivesTheAnswersOf04That05Contradicts(String language) throws Exception {
-    compare(V04, language, "0.4-exact", ALL);
+    compare(V04, language, ALL);
   }
 
   @ReleaseTest
   @ParameterizedTest
   @ValueSource(strings = {"java", "python"})
   void classesThatChangedUnder05GiveItsAnswers(String language) throws Exception {
-    compare(V05, language, "", ALL);
+    compare(V05, language, ALL);
   }
 
-  private void compare(String release, String language, String setting, String rows) throws Exception {
-    PastProgram program = program(language, setting);
+  private void compare(String release, String language, String rows) throws Exception {
+    PastProgram program = program(language);
     Map<String, String> recorded = program.recorded(release);
     List<String> ids = program.classes(release).stream().map(PastClass::id).toList();
     assertThat(ids.stream().filter(id -> !recorded.containsKey(id + " state")))
@@ -85,7 +78,7 @@ class ReleasedPastIT {
     recorded.keySet().removeIf(cell -> !cell.split(" ")[0].matches(rows));
     assertThat(recorded).isNotEmpty();
     Map<String, String> answers = program.replay(release, ids.stream().filter(id -> id.matches(rows)).toList());
-    List<Difference> differences = Difference.of(String.join(" ", release, language, setting).strip());
+    List<Difference> differences = Difference.of(release + " " + language);
     List<Difference> unused = new ArrayList<>(rows.equals(ALL) ? differences : List.of());
     List<String> faults = new ArrayList<>();
     recorded.forEach((cell, old) -> {
@@ -116,13 +109,12 @@ class ReleasedPastIT {
     return !found.startsWith(FAILS) ? found : hasNoOrder ? FAILS : "some actors";
   }
 
-  private PastProgram program(String language, String setting) throws IOException {
+  private PastProgram program(String language) throws IOException {
     if (language.equals("java")) {
-      return new PastProgram(directory, HostJvm.CLASS_PATH, null, Map.of("HOLDFAST_VALUE_FORMS", setting));
+      return new PastProgram(directory, HostJvm.CLASS_PATH, null, Map.of());
     }
     PythonPackage pydantic = PythonPackage.install("pydantic");
     return new PastProgram(directory, HostJvm.CLASS_PATH, pydantic.python().program().toString(),
-        Map.of("HOLDFAST_VALUE_FORMS", setting,
-            "PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder()));
+        Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder()));
   }
 }

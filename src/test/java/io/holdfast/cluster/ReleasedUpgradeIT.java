@@ -4,21 +4,19 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations.Listed;
-import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.Release;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
-import io.holdfast.model.Arguments;
 import io.holdfast.overview.StateReader;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -26,18 +24,14 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.jar.JarFile;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -45,24 +39,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three hosts of a released version, with its own libraries, are replaced by those of this build while clients use
+ * Three hosts of the latest release, with its own libraries, are replaced by those of this build while clients use
  * them. See {@code src/test/released/README.md}.
  */
 @StartsCluster
 @Tag("lane:upgrades") @Tag("host/cluster")
 class ReleasedUpgradeIT {
-  private static final String FORMER_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in 0.2
-  private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
-  private static final Map<Path, String> LIBRARIES = new HashMap<>(); // class paths, by the jar of their release
+  private static final Path RELEASED = Release.DIRECTORY;
+  private static final Path JAR = Release.LATEST.file("host.jar");
+  private static final String PROGRAMS = Release.LATEST.file("programs.jar").toString();
   private static final int PARTITIONS = 12;
-  private static final int PROTOCOL_OF_PAUSES = 6;
-  /** Braces and slashes meant nothing in a name. */
-  private static final List<String> FORMER_NAMES = List.of("{ann}visits", "{ann}/cart", "{bob}", "{a/b}c", "{{x}}y",
+  /** Braces and slashes mean nothing in a name until the cluster is divided. */
+  private static final List<String> EARLY_NAMES = List.of("{ann}visits", "{ann}/cart", "{bob}", "{a/b}c", "{{x}}y",
       "{}empty", "{open", "late{tag}", "cart/7", "cart/{ann}7", "/", "a/b/c");
+
+  private static String releasedClassPath; // null until Maven has been asked
 
   @TempDir
   private Path directory;
@@ -88,31 +81,9 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    replaceWithClerks("bf7beee3");
-  }
-
-  @ReleaseTest
-  @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2"})
-  void hostsOfAnEarlierReleaseWithEntriesAndTasksAreReplacedAndNoCallFails(String version) throws Exception {
-    replaceWithClerks(version);
-  }
-
-  private void replaceWithClerks(String version) throws Exception {
-    replaceWithActors(version, List.of("pending.py", "clerks.py"), "--actors", "Postman,Clerk", "--tasks",
-        "Clerk$JammedPrinter");
-  }
-
-  @ReleaseTest
-  @Test
-  void hostsOfTheFirstReleaseWithActorsAreReplacedAndNoCallFails() throws Exception {
-    replaceWithActors("2fe021ff", List.of("pending.py"), "--actors", "Postman");
-  }
-
-  private void replaceWithActors(String version, List<String> scripts, String... actors) throws Exception {
-    Path jar = RELEASED.resolve(version).resolve("host.jar");
-    startCluster(jar, Stream.concat(Stream.of("--partitions", "3", "--config", RELEASED + "/small.json", "--classpath",
-        jar.resolveSibling("programs.jar").toString()), Stream.of(actors)).toArray(String[]::new));
+    List<String> scripts = List.of("pending.py", "clerks.py");
+    startCluster("--partitions", "3", "--config", RELEASED + "/small.json", "--classpath", PROGRAMS, "--actors",
+        "Postman,Clerk", "--tasks", "Clerk$JammedPrinter");
     List<TestHost> hosts = cluster.hosts();
     assertThat(values("write", hosts.get(0))).endsWith("values are written");
     for (String script : scripts) {
@@ -125,15 +96,11 @@ class ReleasedUpgradeIT {
 
     for (TestHost host : hosts) {
       awaitAnswers();
-      if (host == hosts.get(1) && latestProtocolOf(jar) < PROTOCOL_OF_PAUSES) {
-        assertThat(hosts.get(0).run("pause all").toString()).contains("could ignore a pause");
-      }
       host.stop();
       awaitAnswers();
       startUpgraded(host);
     }
 
-    awaitOwnProtocol(jar);
     requireThatNoCallFailed();
     assertThat(values("check", hosts.get(2))).endsWith("values are there");
     for (String script : scripts) {
@@ -143,48 +110,8 @@ class ReleasedUpgradeIT {
 
   @ReleaseTest
   @Test
-  void aCallWithAnIdempotencyKeyIsRefusedUntilAllHostsAreUpgraded() throws Exception {
-    Path jar = RELEASED.resolve("49d6d624").resolve("host.jar");
-    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
-    TestHost leader = cluster.owner();
-    List<TestHost> others = cluster.others();
-    upgrade(others.get(0));
-    SharedObjects objects = cluster.connect(vertx, others.get(0));
-    Supplier<Future<Value>> walk = () -> objects.idempotentCall("a", "postman/1", "walk", Arguments.none(), null);
-    assertThatThrownBy(walk.get()::await).hasMessageContaining("does not know idempotency keys");
-    makeLeader(others.get(0));
-    assertThatThrownBy(walk.get()::await).hasMessageContaining("idempotency keys need a later version");
-    upgrade(others.get(1));
-    upgrade(leader);
-    awaitOwnProtocol(jar);
-    await(walk.get(), "the call");
-  }
-
-  @ReleaseTest
-  @Test
-  void aReleasedHostOrLeaderRefusesToSortAndToCount() throws Exception {
-    Path jar = RELEASED.resolve("124251ae").resolve("host.jar");
-    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
-    TestHost leader = cluster.owner();
-    TestHost upgraded = cluster.others().get(0);
-    upgrade(upgraded);
-    for (TestHost host : List.of(leader, upgraded)) {
-      ActorSearch<?> all = cluster.connect(vertx, host).states("postman/", DictValue.class);
-      for (Future<?> refused : List.of(all.page(1), all.count(), all.orderBy().toList())) {
-        assertThatThrownBy(refused::await)
-            .hasMessageContaining((host == leader ? "this host" : "a leader") + " is too old to sort or count");
-      }
-    }
-    makeLeader(upgraded);
-    assertThat(cluster.connect(vertx, upgraded).states("postman/", DictValue.class).count().await()).isZero();
-  }
-
-  @ReleaseTest
-  @ParameterizedTest
-  @ValueSource(strings = {"124251ae", "7164afd0", "bf0023e3", "cdba6df2", "bf7beee3"})
-  void releasedAndUpgradedHostsSearchThroughEachOther(String version) throws Exception {
-    Path jar = RELEASED.resolve(version).resolve("host.jar");
-    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+  void releasedAndUpgradedHostsSearchThroughEachOther() throws Exception {
+    startCluster("--classpath", PROGRAMS, "--actors", "Postman");
     TestHost released = cluster.owner();
     TestHost upgraded = cluster.others().get(0);
     upgrade(upgraded);
@@ -195,47 +122,17 @@ class ReleasedUpgradeIT {
       ActorSearch<DictValue> all = objects.states("postman/", DictValue.class).where("rounds", ">", 0);
       assertThat(all.toList().await()).hasSize(2);
       assertThat(objects.host().actorStates("postman/", List.of(), "", 1).await().next()).contains("0:postman/1");
-      if (!version.equals("124251ae")) {
-        assertThat(all.orderBy("-rounds").toList().await()).map(each -> each.key()).containsExactly("2", "1");
-        assertThat(objects.host().readAs(StateReader.of(1), "actor_states",
-            Value.from(List.of("postman/", List.of("rounds>0")))).await().toString()).contains("postman/2");
-      }
+      assertThat(all.orderBy("-rounds").toList().await()).map(each -> each.key()).containsExactly("2", "1");
+      assertThat(objects.host().readAs(StateReader.of(1), "actor_states",
+          Value.from(List.of("postman/", List.of("rounds>0")))).await().toString()).contains("postman/2");
     }
   }
 
+  /** The host that goes back is needed for a quorum. */
   @ReleaseTest
   @Test
-  void aReleasedLeaderKeepsTheDeadLettersOfAQueueThatAnUpgradedOneHasCreated() throws Exception {
-    startCluster(RELEASED.resolve("7164afd0").resolve("host.jar"));
-    TestHost released = cluster.owner();
-    TestHost upgraded = cluster.others().get(0);
-    upgrade(upgraded);
-    makeLeader(upgraded);
-    SharedObjects objects = cluster.connect(vertx, released);
-    assertThatThrownBy(objects.host().create("queue", Optional.of("jobs"), DictValue.of("max_dead_letters", 0))::await)
-        .hasMessageContaining("needs a later version");
-    objects.host().create("queue", Optional.of("jobs"), DictValue.of()).await();
-    objects.host().create("queue", Optional.of("limited"), DictValue.of("max_dead_letters", 1_200)).await();
-    for (String queue : List.of("jobs", "limited")) {
-      objects.queue(queue, Integer.class).putMany(IntStream.range(0, 1_200).boxed().toList()).await();
-      for (int round = 0; round < 12; round++) {
-        Future.all(Stream.generate(() -> objects.call(queue, "set_aside")).limit(100).toList()).await();
-      }
-    }
-    until("a queue near its limit in the overview of a released host",
-        () -> objects.host().overview().await().queues().stream().anyMatch(queue -> queue.name().equals("limited")));
-    makeLeader(released);
-    assertThat(objects.call("jobs", "requeue_dead_letters").await()).isEqualTo(Value.of(1_200));
-  }
-
-  /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
-  @ReleaseTest
-  @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0", "bf0023e3", "cdba6df2",
-      "bf7beee3"})
-  void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
-    Path jar = RELEASED.resolve(version).resolve("host.jar");
-    startCluster(jar);
+  void aHostGoesBackBeforeTheLastIsUpgraded() throws Exception {
+    startCluster();
     List<TestHost> hosts = cluster.hosts();
     for (TestHost host : hosts) {
       clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
@@ -246,24 +143,21 @@ class ReleasedUpgradeIT {
     makeLeader(hosts.get(1));
 
     hosts.get(1).stop();
-    hosts.get(1).replaceClassPath(jar + File.pathSeparator + librariesOf(jar));
-    assertThat(hosts.get(1).start().awaitReady().getString("version"))
-        .isEqualTo(packageOf(jar).getImplementationVersion());
+    hosts.get(1).replaceClassPath(releasedClassPath());
+    assertThat(hosts.get(1).start().awaitReady().getString("version")).isEqualTo(releasedVersion());
     hosts.get(2).stop();
     requireThatNoCallFailed();
   }
 
   @ReleaseTest
-  @ParameterizedTest
-  @ValueSource(strings = "6277ddce")
-  void hostsOfAnEarlierReleaseAreReplacedThenTheClusterIsDividedAndNoCallFails(String version) throws Exception {
-    Path jar = RELEASED.resolve(version).resolve("host.jar");
-    startCluster(jar);
+  @Test
+  void theHostsAreReplacedThenTheClusterIsDividedAndNoCallFails() throws Exception {
+    startCluster();
     TestHost owner = cluster.owner();
     List<TestHost> others = cluster.others();
     assertThat(values("write", owner)).endsWith("values are written");
     SharedObjects objects = cluster.connect(vertx, owner, others.get(0), others.get(1));
-    for (String name : FORMER_NAMES) {
+    for (String name : EARLY_NAMES) {
       await(objects.counter(name).add(name.hashCode()), name);
     }
     for (TestHost host : cluster.hosts()) {
@@ -281,19 +175,10 @@ class ReleasedUpgradeIT {
     startUpgraded(owner);
     upgrade(others.get(1));
 
-    awaitOwnProtocol(jar);
     awaitAnswers();
     divide(objects);
     requireThatNoCallFailed();
     assertThat(values("check", others.get(1))).endsWith("values are there");
-  }
-
-  private void awaitOwnProtocol(Path jar) throws Exception {
-    int protocol = Protocol.OWN.latest();
-    if (protocol > latestProtocolOf(jar)) {
-      until("the protocol of this build",
-          () -> cluster.logs().contains("all hosts that vote read protocol " + protocol));
-    }
   }
 
   private void requireThatNoCallFailed() throws Exception {
@@ -318,7 +203,7 @@ class ReleasedUpgradeIT {
     leader.stop();
     leader.start().awaitReady();
 
-    List<String> names = Stream.concat(FORMER_NAMES.stream(), tagged.stream()).toList();
+    List<String> names = Stream.concat(EARLY_NAMES.stream(), tagged.stream()).toList();
     for (String name : names) {
       assertThat(await(objects.call(name, "get"), name)).as(name).isEqualTo(Value.of(name.hashCode()));
     }
@@ -330,17 +215,17 @@ class ReleasedUpgradeIT {
         .forEach(counter -> calls.of(counter).add(1))), "a batch with objects that were there before");
   }
 
-  private void startCluster(Path jar, String... more) throws Exception {
+  private void startCluster(String... more) throws Exception {
     PythonScript.assumeNewest();
     List<String> arguments = new ArrayList<>(List.of("--expect", "3"));
     arguments.addAll(List.of(more));
     Files.readAllLines(RELEASED.resolve("declared.txt")).forEach(line -> arguments.addAll(List.of("--declare", line)));
     cluster.add(3, arguments.toArray(String[]::new));
-    String classPath = jar + File.pathSeparator + librariesOf(jar);
+    String classPath = releasedClassPath();
     cluster.hosts().forEach(host -> host.replaceClassPath(classPath));
     cluster.startAll();
     for (TestHost host : cluster.hosts()) {
-      assertThat(host.awaitReady().getString("version")).isEqualTo(packageOf(jar).getImplementationVersion());
+      assertThat(host.awaitReady().getString("version")).isEqualTo(releasedVersion());
     }
   }
 
@@ -387,11 +272,11 @@ class ReleasedUpgradeIT {
     return said.get(said.size() - 1);
   }
 
-  private String librariesOf(Path jar) throws Exception {
-    if (!LIBRARIES.containsKey(jar)) {
-      LIBRARIES.put(jar, askMaven(jar));
+  private String releasedClassPath() throws Exception {
+    if (releasedClassPath == null) {
+      releasedClassPath = JAR + File.pathSeparator + askMaven(JAR);
     }
-    return LIBRARIES.get(jar);
+    return releasedClassPath;
   }
 
   private String askMaven(Path jar) throws Exception {
@@ -404,24 +289,9 @@ class ReleasedUpgradeIT {
     return Files.readString(directory.resolve("libraries")).strip();
   }
 
-  private static Class<?> protocolIn(ClassLoader released) throws Exception {
-    try {
-      return released.loadClass(Protocol.class.getName());
-    } catch (ClassNotFoundException moved) {
-      return released.loadClass(FORMER_PROTOCOL);
-    }
-  }
-
-  private static Package packageOf(Path jar) throws Exception {
-    try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      return protocolIn(released).getPackage();
-    }
-  }
-
-  private static int latestProtocolOf(Path jar) throws Exception {
-    try (URLClassLoader released = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
-      Class<?> protocol = protocolIn(released);
-      return (int) protocol.getMethod("latest").invoke(protocol.getField("OWN").get(null));
+  private static String releasedVersion() throws Exception {
+    try (JarFile jar = new JarFile(JAR.toFile())) {
+      return jar.getManifest().getMainAttributes().getValue("Implementation-Version");
     }
   }
 }

@@ -16,8 +16,8 @@ import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.kit.Closing;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Release;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;
@@ -268,14 +267,8 @@ class RestartHeapIT {
   @ReleaseTest
   void aBacklogThatVersion04CouldNotFitIntoTheHeapIsDelivered() throws Exception {
     TestHost host = withActors();
-    host.replaceClassPath(Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath() + File.pathSeparator
-        + Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(path -> path.endsWith(".jar"))
-            .collect(Collectors.joining(File.pathSeparator)));
-    SharedObjects first = await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"),
-        TestHost.KEY), "a connection");
-    pile(first, Input.TASK, 700, 1, 50_000);
-
-    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), 700, 1);
+    Release.V0_4.unpack("backlog.tar.gz", directory);
+    assertEachMailIsCountedOnce(start(host, SMALL + MAIL_IS_UP), 700, 1);
   }
 
   @Test

@@ -1,17 +1,13 @@
 package io.holdfast.model;
 
-import io.holdfast.journal.format.Protocol;
-import io.holdfast.model.binding.RecordForm;
+import io.holdfast.kit.Release;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 
 /** Loads one build of Holdfast and a program for it, beside the build under test. They share the libraries. */
 final class ReleasedBuild extends URLClassLoader {
-  private static final String SETTING = "holdfast.valueForms";
-
   static {
     registerAsParallelCapable();
   }
@@ -20,31 +16,12 @@ final class ReleasedBuild extends URLClassLoader {
     super(new URL[] {build, program.toUri().toURL()}, ReleasedBuild.class.getClassLoader());
   }
 
-  static ReleasedBuild of(String commit, Path program) throws IOException {
-    return new ReleasedBuild(Path.of("src/test/released", commit, "host.jar").toUri().toURL(), program);
+  static ReleasedBuild latest(Path program) throws IOException {
+    return new ReleasedBuild(Release.LATEST.file("host.jar").toUri().toURL(), program);
   }
 
-  /**
-   * Another copy of the present build, which has read this setting. It writes the log protocol of the given release, as
-   * it would in a cluster with a voter of that release.
-   */
-  static synchronized ReleasedBuild present(String valueForms, String besideCommit, Path program) throws Exception {
-    RecordForm.configured(); // so that the build under test has read its own
-    ReleasedBuild build = new ReleasedBuild(RecordForm.class.getProtectionDomain().getCodeSource().getLocation(),
-        program);
-    String protocol = Protocol.class.getName();
-    try (ReleasedBuild release = of(besideCommit, program);
-        InputStream code = release.findResource(protocol.replace('.', '/') + ".class").openStream()) {
-      byte[] bytes = code.readAllBytes();
-      build.defineClass(protocol, bytes, 0, bytes.length);
-    }
-    System.setProperty(SETTING, valueForms);
-    try {
-      Class.forName(RecordForm.class.getName(), true, build);
-    } finally {
-      System.clearProperty(SETTING);
-    }
-    return build;
+  static ReleasedBuild present(Path program) throws IOException {
+    return new ReleasedBuild(JavaValues.class.getProtectionDomain().getCodeSource().getLocation(), program);
   }
 
   @Override

@@ -1,14 +1,13 @@
 package io.holdfast.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the conversions of releases and of this build on one corpus of classes. Their directory has a README. */
 @LongTest
@@ -29,16 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedConversionsTest {
   private static final Path CORPUS = Path.of("src/test/released/conversions");
   private static final String OBSERVER = "conversions.Observer";
-  private static final String OF_0_7 = "bf0023e3";
-  private static final String OF_0_8 = "cdba6df2";
-  private static final String LATEST = "bf7beee3";
 
-  private final Map<String, Observed> observed = new HashMap<>();
-  private final List<AutoCloseable> open = new ArrayList<>();
-  private Path classes;
+  private Observed release;
+  private Observed present;
 
   /** A running build, what it sends, and what it makes of the values that it has stored itself. */
-  private static final class Observed {
+  private static final class Observed implements AutoCloseable {
     private final ReleasedBuild build;
     private final AutoCloseable observer;
     private final Map<?, ?> sent;
@@ -59,52 +54,40 @@ class ReleasedConversionsTest {
       return finds(different);
     }
 
-    private Map<?, ?> finds(Map<?, ?> stored) throws Exception {
+    Map<?, ?> finds(Map<?, ?> stored) throws Exception {
       return (Map<?, ?>) observer.getClass().getMethod("finds", Map.class).invoke(observer, stored);
     }
 
     Object addBed(Path data) throws Exception {
       return build.loadClass(OBSERVER).getMethod("addBed", Path.class).invoke(null, data);
     }
-  }
 
-  @BeforeAll
-  void compile(@TempDir Path directory) {
-    classes = directory;
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-parameters", "-d",
-        classes.toString(), CORPUS + "/Corpus.java", CORPUS + "/Observer.java")).isZero();
-  }
-
-  @AfterAll
-  void close() throws Exception {
-    for (AutoCloseable each : open) {
-      each.close();
+    @Override
+    public void close() throws IOException {
+      try (build) {
+        observer.close();
+      } catch (Exception e) {
+        throw new IOException(e);
+      }
     }
   }
 
-  private Observed release(String commit) throws Exception {
-    return observed.containsKey(commit) ? observed.get(commit) : start(commit, ReleasedBuild.of(commit, classes));
+  @BeforeAll
+  void start(@TempDir Path classes) throws Exception {
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-parameters", "-d",
+        classes.toString(), CORPUS + "/Corpus.java", CORPUS + "/Observer.java")).isZero();
+    release = new Observed(ReleasedBuild.latest(classes));
+    present = new Observed(ReleasedBuild.present(classes));
   }
 
-  private Observed present(String setting) throws Exception {
-    return observed.containsKey(setting) ? observed.get(setting)
-        : start(setting, ReleasedBuild.present(setting, OF_0_7, classes));
+  @AfterAll
+  void close() throws IOException {
+    release.close();
+    present.close();
   }
 
-  private Observed start(String key, ReleasedBuild build) throws Exception {
-    Observed started = new Observed(build);
-    Collections.addAll(open, started.observer, build);
-    observed.put(key, started);
-    return started;
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0.9, " + LATEST + ", ''", "0.8, " + OF_0_8 + ", ''", "0.7, " + OF_0_7 + ", ''",
-      "0.7-beans, " + OF_0_7 + ", 0.7-beans"})
-  void eachDifferenceFromAReleaseIsListedWithItsReason(String comparison, String commit, String setting)
-      throws Exception {
-    Observed release = release(commit);
-    Observed present = present(setting);
+  @Test
+  void eachDifferenceFromTheLatestReleaseIsListedWithItsReason() throws Exception {
     assertThat(List.<Object>copyOf(release.own.values())).as("the corpus works").contains("always", "never");
 
     Set<String> found = new TreeSet<>();
@@ -112,8 +95,34 @@ class ReleasedConversionsTest {
     collect("", release.own, present.own, found);
     collect("after an upgrade: ", release.own, present.findsThoseOf(release), found);
     collect("after going back: ", release.own, release.findsThoseOf(present), found);
+    requireListed(Release.LATEST, found);
+  }
 
-    Set<String> listed = listedFor(comparison);
+  @ParameterizedTest
+  @EnumSource(names = {"V0_7", "V0_8"})
+  void theValuesThatAnEarlierReleaseHasStoredAreReadAndFoundAsThere(Release earlier) throws Exception {
+    Map<String, String> recorded = new HashMap<>();
+    for (String line : Files.readAllLines(CORPUS.resolve(earlier.commit() + ".txt"))) {
+      String[] cells = line.split(" \\| ", 3);
+      recorded.put(cells[0] + " | " + cells[1], cells[2]);
+    }
+    Map<?, ?> answers = present.finds(recorded);
+    assertThat(List.<Object>copyOf(answers.keySet()))
+        .containsAll(recorded.keySet().stream().filter(step -> !step.endsWith(" | stored")).toList());
+    Set<String> found = new TreeSet<>();
+    collect("after an upgrade: ", recorded, answers, found);
+    requireListed(earlier, found);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"V0_7", "V0_8"})
+  void theDataObjectsInAStateOfAnEarlierReleaseAreRead(Release earlier, @TempDir Path data) throws Exception {
+    earlier.unpack("../conversions/" + earlier.commit() + ".tar.gz", data);
+    assertThat(present.addBed(data)).isEqualTo(2);
+  }
+
+  private static void requireListed(Release comparison, Set<String> found) throws IOException {
+    Set<String> listed = listedFor(comparison.commit());
     List<String> wrong = new ArrayList<>();
     found.stream().filter(line -> !listed.contains(line)).forEach(line -> wrong.add("not listed: " + line));
     listed.stream().filter(line -> !found.contains(line)).forEach(line -> wrong.add("does not occur: " + line));
@@ -129,7 +138,7 @@ class ReleasedConversionsTest {
     });
   }
 
-  /** Each paragraph of the file has a reason, the comparisons that it applies to, and its differences. */
+  /** Each paragraph of the file has a reason, the releases that it applies to, and its differences. */
   private static Set<String> listedFor(String comparison) throws IOException {
     Set<String> listed = new TreeSet<>();
     for (String paragraph : Files.readString(CORPUS.resolve("differences.txt")).split("\\R\\R")) {
@@ -140,24 +149,5 @@ class ReleasedConversionsTest {
       }
     }
     return listed;
-  }
-
-  @Test
-  void withTheSettingTheJsonThatWasStoredWithoutItIsStillReadAndFound() throws Exception {
-    Map<?, ?> found = present("0.7-beans").findsThoseOf(release(LATEST));
-    Set<String> differences = new TreeSet<>();
-    collect("", release(LATEST).own, found, differences);
-    assertThat(found.get("Room | finds what was read")).isEqualTo("except by [containsValue]");
-    assertThat(differences).as("only a batch misses an object that was not read")
-        .allMatch(line -> line.contains("finds an equal object") && line.endsWith("[containsValue, must, batch]"));
-  }
-
-  @Test
-  void theSettingTakesTheDataObjectsOfAStrictStateBackToTheirFirstForm(@TempDir Path data) throws Exception {
-    assertThat(release(OF_0_8).addBed(data)).isEqualTo(1);
-    assertThat(present("0.7-beans").addBed(data)).isEqualTo(2);
-    assertThat(release(OF_0_7).addBed(data)).isEqualTo(3);
-    assertThat(present("").addBed(data)).isEqualTo(4);
-    assertThatThrownBy(() -> release(OF_0_7).addBed(data)).as("without the setting").hasStackTraceContaining("_json");
   }
 }

@@ -1,13 +1,9 @@
 package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Await.failureOf;
-import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.HostJvm;
@@ -22,22 +18,20 @@ import io.holdfast.value.Value;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A durable object that is large enough for edits, while its voters change from 0.8 to this version. */
+/** A durable object of the largest size, whose changes are stored as edits, in a cluster. */
+@ReleaseTest
 @Tag("lane:upgrades")
 @Tag("actor")
 @StartsCluster(electionTimeoutMs = 3_000)
-class StateEditsUpgradeIT {
-  private static final Path RELEASED = Path.of("src/test/released/cdba6df2/host.jar").toAbsolutePath();
+class LargeStateIT {
   private static final int LONGEST_NOTE = (16 << 20) - (80 << 10);
 
   @TempDir
@@ -48,7 +42,6 @@ class StateEditsUpgradeIT {
   private ClusterOfHosts cluster;
   private SharedObjects objects;
   private long payments;
-  private boolean hasBranches; // at the voters of this version
 
   public static class Bank {
     private final long[] balances = new long[2_000];
@@ -65,44 +58,26 @@ class StateEditsUpgradeIT {
     }
   }
 
-  /** One voter, of either version. It takes the config of its host as JSON. */
+  /** One voter. It takes the config of its host as JSON. */
   public static class BankNode {
     public static void main(String[] arguments) {
       Vertx own = Vertx.vertx();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> own.close().await()));
       own.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)).await();
-      if (Boolean.getBoolean("branches")) {
-        own.deployVerticle(SharedVerticle.perKey("branch", Bank.class, key -> new Bank())).await();
-      }
       own.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(new JsonObject(arguments[0]))).await();
       System.out.println("READY {}");
     }
   }
 
-  private void install(TestHost host, boolean isReleased) {
+  private void install(TestHost host) {
     JsonObject config = JsonObject.of("authkeyFile", directory.resolve("key").toString(), "python", "off",
         "bridge", cluster.placeOf(host).bridge(), "http", JsonObject.of("address", "off"),
         "cluster", JsonObject.of("address", cluster.placeOf(host).cluster(), "expect", 3,
             "join", cluster.hosts().stream().map(each -> cluster.placeOf(each).cluster()).toList(),
             "secretFile", directory.resolve("voters-secret").toString()));
-    if (!isReleased) {
-      config.put("limits", JsonObject.of("durableBytes", 16 << 20));
-    }
+    config.put("limits", JsonObject.of("durableBytes", 16 << 20));
     host.withOwnKey().runAs(BankNode.class, config.encode());
-    host.startedBy(HostJvm.javaFrom((isReleased ? RELEASED + File.pathSeparator : "") + HostJvm.CLASS_PATH, "-Xmx1g",
-        "-Dbranches=" + (hasBranches && !isReleased)));
-  }
-
-  private void replace(TestHost host, boolean isReleased) throws Exception {
-    host.command().terminate().ended();
-    install(host, isReleased);
-    host.start().awaitReady();
-    pay();
-  }
-
-  private void payAt(TestHost leader) {
-    await(objects.host().clusterMove(Optional.of(cluster.placeOf(leader).cluster())));
-    pay();
+    host.startedBy(HostJvm.javaFrom(HostJvm.CLASS_PATH, "-Xmx1g"));
   }
 
   private void pay() {
@@ -111,52 +86,16 @@ class StateEditsUpgradeIT {
     }
   }
 
-  /** Two voters have the earlier version, and the last has this one. */
-  private List<TestHost> startMixed() throws Exception {
+  @Test
+  void aFollowerShowsTheWholeStateAndTakesItOver() throws Exception {
     Files.writeString(directory.resolve("key"), TestHost.KEY);
     Files.writeString(directory.resolve("voters-secret"), "a secret that all hosts have");
     cluster = new ClusterOfHosts(directory);
     cluster.add(3);
     List<TestHost> hosts = cluster.hosts();
-    install(hosts.get(0), true);
-    install(hosts.get(1), true);
-    install(hosts.get(2), false);
+    hosts.forEach(this::install);
     cluster.startAll();
     objects = cluster.connect(vertx, hosts.toArray(TestHost[]::new));
-    return hosts;
-  }
-
-  @Test
-  @ReleaseTest
-  void votersOfTheEarlierVersionKeepTheKeysOfALaterOne() throws Exception {
-    hasBranches = true;
-    List<TestHost> hosts = startMixed();
-    payAt(hosts.get(2));
-    assertThat(await(objects.call("branch/north", "pay", 1))).isEqualTo(Value.of(1));
-    hosts.get(2).command().terminate().ended();
-    pay();
-    assertThat(failureOf(objects.call("branch/north", "pay", 1))).isInstanceOf(Unavailable.class);
-    replace(hosts.get(0), true);
-
-    hosts.get(2).start().awaitReady();
-    payAt(hosts.get(2));
-    assertThat(await(objects.call("branch/north", "pay", 1))).isEqualTo(Value.of(2));
-  }
-
-  @Test
-  void editsAndAHigherLimitWaitUntilNoVoterIsOfTheEarlierVersion() throws Exception {
-    List<TestHost> hosts = startMixed();
-    payAt(hosts.get(2));
-    assertThat(failureOf(objects.call("bank", "note", 2 << 20))).isInstanceOf(TooLarge.class);
-    payAt(hosts.get(0));
-    replace(hosts.get(2), true); // it goes back
-    payAt(hosts.get(2));
-
-    for (TestHost host : hosts) {
-      replace(host, false);
-    }
-    until("the new protocol",
-        () -> !await(objects.describe("bank")).get("state_limit_bytes").equals(Value.of(1 << 20)));
     pay();
     await(objects.call("bank", "note", LONGEST_NOTE));
     pay();
