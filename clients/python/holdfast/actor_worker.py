@@ -1,2 +1,2 @@
-"""The released name of actors.worker, and worker.py of any version imports it."""
+"""The name by which worker.py imports actors.worker."""
 from .actors.worker import *  # noqa: F403

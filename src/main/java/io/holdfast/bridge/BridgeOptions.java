@@ -260,18 +260,6 @@ public final class BridgeOptions {
     return VanishedPeers.notice(new NetServerOptions(net), stallMs);
   }
 
-  /** @deprecated Use the constructor. */
-  @Deprecated
-  public static BridgeOptions of(byte[] key) {
-    return new BridgeOptions(key);
-  }
-
-  /** @deprecated Use {@link #setAddress}. */
-  @Deprecated
-  public BridgeOptions withAddress(String host, int port) {
-    return new BridgeOptions(this).setAddress(host, port);
-  }
-
   /** The calls beyond the limit, which a client keeps for other objects while a slow one has all the rest. */
   int spareCalls() {
     return callsInFlight / 8;

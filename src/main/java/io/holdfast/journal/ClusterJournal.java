@@ -76,8 +76,7 @@ import org.slf4j.event.Level;
  * <p>The files are those of a {@link DiskJournal}. So a host that was alone becomes the first voter with everything
  * that it has, and the last voter can be alone again.
  */
-@SuppressWarnings("deprecation") // its former name
-public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider permits GroupJournal {
+public class ClusterJournal implements ReplicatedLog, Eraser.Provider {
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
   private static final String NOT_OWNER = "this host is not the leader now; try again in a moment";
   private static final long MEASURE_EVERY_MS = 3_000;
@@ -106,11 +105,6 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   private Future<Void> closed; // guarded by this; null until somebody closes it
   private Replica replica;
   private volatile int port; // 0 until others can connect
-
-  ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
-      JournalDirectory directory) {
-    this(options, surroundings, host, port, identity, directory, new LogHeap(Runtime.getRuntime().maxMemory()));
-  }
 
   ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
       JournalDirectory directory, LogHeap heap) {
@@ -158,7 +152,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
       throw new IllegalArgumentException("the port of a voter is " + port + "; use 1 to 65535, or 0 for any free one");
     }
     return new ClusterJournal(options, surroundings, host, port, identity,
-        JournalDirectory.open(options.getDirectory()));
+        JournalDirectory.open(options.getDirectory()), new LogHeap(Runtime.getRuntime().maxMemory()));
   }
 
   // ---------------------------------------------------------------- start

@@ -2,7 +2,6 @@ package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.model.call.Sender;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
@@ -20,11 +19,6 @@ import org.jetbrains.annotations.ApiStatus;
 public record Caller(String session, String holder, long callId, long floor, long[] open) {
   /** The greatest length of {@link #open}. */
   public static final int MOST_OPEN = 1_024;
-
-  /** This and the three deprecated methods are left from version 0.3. {@code Sender} has taken their place. */
-  @Deprecated
-  @ApiStatus.Internal
-  public static final String OF_MESSAGES = "$actors";
 
   /**
    * Ends the id of a session whose client opens no instances of Python classes. It is in the id because only that goes
@@ -48,24 +42,6 @@ public record Caller(String session, String holder, long callId, long floor, lon
   /** A caller who has the answers to all calls below the floor. */
   public Caller(String session, String holder, long callId, long floor) {
     this(session, holder, callId, floor, null);
-  }
-
-  @Deprecated
-  @ApiStatus.Internal
-  public static String ofMessagesFrom(int partition) {
-    return new Sender.OtherOutbox(partition).session();
-  }
-
-  @Deprecated
-  @ApiStatus.Internal
-  public static boolean isOfMessages(String session) {
-    return Sender.of(session) instanceof Sender.Outbox;
-  }
-
-  @Deprecated
-  @ApiStatus.Internal
-  public static boolean isOfOtherPartition(String session) {
-    return Sender.of(session) instanceof Sender.OtherOutbox;
   }
 
   /** Whether the client of this session opens no instances of Python classes. @param session null for none */

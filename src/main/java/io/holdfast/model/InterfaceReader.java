@@ -5,7 +5,6 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.call.CommonNames;
-import io.holdfast.model.marks.FormerArguments;
 import io.holdfast.model.plain.LazyAnswer;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.model.plain.ResultShape;
@@ -20,7 +19,6 @@ import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Makes operations of the methods of one interface. Each method throws an IllegalArgumentException if it cannot. */
 record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
@@ -30,12 +28,12 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
 
   /** A method that caller and object have both declared. */
   OperationModel declared(Method method, Conversions arguments, Conversions results, boolean isTried) {
-    return declared(unreserved(withFuture(method, arguments, results)), arguments, results, isTried);
+    return declared(unreserved(withFuture(method, arguments, results)), isTried);
   }
 
   /** Tasks are no objects, so no name is reserved for them. */
   OperationModel task(Method method, Conversions both) {
-    return declared(withFuture(method, both, both), both, both, true);
+    return declared(withFuture(method, both, both), true);
   }
 
   private MethodForm withFuture(Method method, Conversions arguments, Conversions results) {
@@ -43,14 +41,9 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
         returned -> forClient(results.of(MethodForm.awaited(returned)), results)));
   }
 
-  private OperationModel declared(MethodForm form, Conversions arguments, Conversions results, boolean isTried) {
+  private OperationModel declared(MethodForm form, boolean isTried) {
     Method method = form.method();
-    OperationModel former = method.isAnnotationPresent(FormerArguments.class) ? null
-        : Stream.of(method.getDeclaringClass().getMethods())
-            .filter(other -> other.getName().equals(method.getName()))
-            .filter(other -> other.isAnnotationPresent(FormerArguments.class))
-            .findFirst().map(other -> declared(other, arguments, results, isTried)).orElse(null);
-    return new OperationModel(typeName, form, handleOf(method), isTried, Strictness.of(type.getRawClass()), former,
+    return new OperationModel(typeName, form, handleOf(method), isTried, Strictness.of(type.getRawClass()),
         isCommon(method) ? commonOverload(form) : CommonNames.isShared(form.name()) ? Arguments.BEST_FIT : null);
   }
 

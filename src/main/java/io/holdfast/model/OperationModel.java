@@ -60,7 +60,6 @@ public final class OperationModel {
   private final boolean isInternal;
   private final List<String> python;
   private final List<String> formerly;
-  private final OperationModel former; // see FormerArguments; null for most
   private final Method method;
   private final TypeBindings variables;
   private final CallVersions versions;
@@ -89,26 +88,24 @@ public final class OperationModel {
    * @param strictness of the declaration
    */
   OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, Strictness strictness,
-      OperationModel former, String overload) {
-    this(typeName, form, direct, isTried, strictness, former, overload, null, null);
+      String overload) {
+    this(typeName, form, direct, isTried, strictness, overload, null, null);
   }
 
   /** An operation of a caller's interface for a plain class. */
   OperationModel(String typeName, MethodForm form, JavaType view, String overload) {
-    this(typeName, form, null, false, Strictness.of(view.getRawClass()), null, overload, TypeArguments.textOf(view),
-        null);
+    this(typeName, form, null, false, Strictness.of(view.getRawClass()), overload, TypeArguments.textOf(view), null);
   }
 
   /** An operation of a plain class. */
   OperationModel(String typeName, PlainMethod plain, Strictness strictness) {
-    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, null, plain);
+    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, plain);
   }
 
   private OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried,
-      Strictness strictness, OperationModel former, String overload, String typeArguments, PlainMethod plain) {
+      Strictness strictness, String overload, String typeArguments, PlainMethod plain) {
     this.typeArguments = typeArguments;
     this.strictness = strictness;
-    this.former = former;
     this.overload = overload;
     this.plain = plain;
     overloads = null;
@@ -166,7 +163,6 @@ public final class OperationModel {
     formerly = List.of();
     variables = null;
     versions = null;
-    former = null;
     method = null;
     parameters = new Parameters(typeName + "." + name, List.of());
     result = new Conversions(Conversions.TypeUse.ANY).of(Value.class, TypeBindings.emptyBindings());
@@ -340,9 +336,7 @@ public final class OperationModel {
 
   /** @throws BadArguments if {@link #run} would. What is passed on to another process may have any arguments */
   public void check(Arguments arguments) {
-    if (former != null && !parameters.have(arguments)) {
-      former.check(arguments);
-    } else if (method != null || overloads != null) {
+    if (method != null || overloads != null) {
       choose(arguments).bind(arguments);
     }
   }
@@ -421,9 +415,7 @@ public final class OperationModel {
 
   /** The same for an object that takes and gives references. */
   public Object run(Object target, Arguments arguments, ReferenceScope scope) throws Throwable {
-    if (former != null && !parameters.have(arguments)) {
-      return former.run(target, arguments);
-    } else if (plain != null) {
+    if (plain != null) {
       // Whoever may only ask for a size must not choose the types for all callers.
       if (plain.callersTypes() != null && !(reads && (arguments.size() == 0 || plain.isKnownToRead()))) {
         plain.callersTypes().note(method, arguments.typeArguments());

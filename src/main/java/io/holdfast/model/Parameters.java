@@ -53,7 +53,7 @@ final class Parameters {
   }
 
   /** Whether there is a parameter for each argument. */
-  boolean have(Arguments arguments) {
+  private boolean have(Arguments arguments) {
     for (int i = arguments.positionalCount(); i < arguments.size(); i++) {
       String name = arguments.name(i);
       if (models.stream().noneMatch(model -> model.isNamed(name))) {

@@ -10,9 +10,7 @@ import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -96,10 +94,4 @@ public interface ObjectOperations {
       + "Its state is the list of facts that gives the object's state after fact 'number'. It is null when the state "
       + "is too large or the class has none; then read it with the type's own operations.", reads = true)
   Future<DictValue> facts(@Default("0") long from, @Default("1024") int most, Wait wait);
-
-  /** @deprecated Use {@link #callsOfBatch}. */
-  @Deprecated
-  static Set<String> operationsOfBatch(Arguments arguments) {
-    return new LinkedHashSet<>(callsOfBatch(arguments).stream().map(BatchCall::op).toList());
-  }
 }

@@ -193,18 +193,6 @@ public final class PythonOptions {
     return setGraceMs(time.toMillis());
   }
 
-  /** @deprecated Use the constructor. */
-  @Deprecated
-  public static PythonOptions of(byte[] key) {
-    return new PythonOptions(key);
-  }
-
-  /** @deprecated Use {@link #setAddress}. */
-  @Deprecated
-  public PythonOptions withAddress(String host, int port) {
-    return new PythonOptions(this).setAddress(host, port);
-  }
-
   NetServerOptions net() {
     return VanishedPeers.notice(new NetServerOptions().setHost(host).setTcpNoDelay(true), stallMs);
   }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * <p>The names {@code await}, {@code signal} and {@code signalAll} are those of {@code java.util.concurrent}. Python
  * programs call the same operations {@code wait}, {@code notify} and {@code notify_all}.
  */
-public interface LockOperations extends HoldOperations, FormerLock {
+public interface LockOperations extends HoldOperations {
   /** The longest name of a condition, in characters. */
   int LONGEST_CONDITION = 100;
 

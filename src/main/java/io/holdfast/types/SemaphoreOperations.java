@@ -12,7 +12,7 @@ import java.util.Optional;
  * The tokens of a semaphore with one permit fence as those of a lock do. With more permits several holders act at the
  * same time, and a guard accepts only the one with the latest token.
  */
-public interface SemaphoreOperations extends HoldOperations, FormerSemaphore {
+public interface SemaphoreOperations extends HoldOperations {
 
   @Operation(value = "Acquires permits, all of them or none, and holds them until they are released or the session "
       + "ends. Waits while there are too few. Returns true once acquired, false if the wait ends first. Fails with "

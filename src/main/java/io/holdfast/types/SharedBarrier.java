@@ -42,10 +42,4 @@ public interface SharedBarrier {
   default Future<Integer> await() {
     return await(Wait.forever());
   }
-
-  /** @deprecated Use {@link #await(Wait)}. */
-  @Deprecated
-  default Future<Integer> wait(Wait wait) {
-    return await(wait);
-  }
 }

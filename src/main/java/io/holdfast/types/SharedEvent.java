@@ -29,10 +29,4 @@ public interface SharedEvent {
   default Future<Boolean> await() {
     return await(Wait.forever());
   }
-
-  /** @deprecated Use {@link #await(Wait)}. */
-  @Deprecated
-  default Future<Boolean> wait(Wait wait) {
-    return await(wait);
-  }
 }

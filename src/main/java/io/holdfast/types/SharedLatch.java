@@ -30,10 +30,4 @@ public interface SharedLatch {
   default Future<Boolean> await() {
     return await(Wait.forever());
   }
-
-  /** @deprecated Use {@link #await(Wait)}. */
-  @Deprecated
-  default Future<Boolean> wait(Wait wait) {
-    return await(wait);
-  }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
     + "writers do not starve. It is reentrant and belongs to one holder of one session; it is released when the "
     + "session ends. The writer may read too, and a reader that is the only holder may become the writer. At most "
     + "100,000 holders at the same time; one more fails with TooLarge.")
-public interface SharedRwLock extends HoldOperations, FormerRwLock {
+public interface SharedRwLock extends HoldOperations {
 
   @Operation("Acquires the lock for reading and holds it until it is released or the session ends. Waits while "
       + "somebody writes or a writer waits; a caller that holds the lock already gets it at once. Returns true once "

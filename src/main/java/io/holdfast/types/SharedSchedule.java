@@ -19,7 +19,7 @@ import java.util.Optional;
     + "even if it is planned anew meanwhile. A call fails if it has no answer within the time limit of its job, which "
     + "is a minute unless you give one. If the object exists and has no such operation, or that takes other "
     + "arguments, the job is refused. Times are those of the host's clock.")
-public interface SharedSchedule extends FormerSchedule {
+public interface SharedSchedule {
   /** What happens to runs whose time has passed, because the host was down or the run before took too long. */
   enum Missed {
     /** The job runs once for all of them. */
@@ -91,6 +91,26 @@ public interface SharedSchedule extends FormerSchedule {
 
   @Operation(value = "Returns the number of jobs.", reads = true)
   Future<Integer> size();
+
+  /** Makes the call once at a time, with the usual time limit. */
+  default Future<Boolean> at(String name, long timeMs, ObjectCall call) {
+    return at(name, timeMs, call, Optional.empty());
+  }
+
+  /** Makes the call once after a delay, with the usual time limit. */
+  default Future<Boolean> after(String name, long delayMs, ObjectCall call) {
+    return after(name, delayMs, call, Optional.empty());
+  }
+
+  /** Makes the call at regular intervals, with the usual time limit. */
+  default Future<Boolean> every(String name, long everyMs, ObjectCall call, Missed missed) {
+    return every(name, everyMs, call, missed, Optional.empty());
+  }
+
+  /** Makes the call whenever the cron expression says, with the usual time limit. */
+  default Future<Boolean> cron(String name, String expression, ObjectCall call, String zone, Missed missed) {
+    return cron(name, expression, call, zone, missed, Optional.empty());
+  }
 
   /** Makes the call at regular intervals; once if runs were missed. */
   default Future<Boolean> every(String name, long everyMs, ObjectCall call) {

@@ -10,10 +10,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Java picks {@code Object.wait(long)} for {@code event.wait(10)}: no method of a proxy may have such a name, but for
- * those of the first release, which are deprecated.
- */
+/** Java picks {@code Object.wait(long)} for {@code event.wait(10)}: no method of a proxy may have such a name. */
 class OperationNamesTest {
   private static final Set<String> OF_EVERY_JAVA_OBJECT = Arrays.stream(Object.class.getDeclaredMethods())
       .map(Method::getName).collect(Collectors.toSet());
@@ -26,8 +23,7 @@ class OperationNamesTest {
   @MethodSource("types")
   void noMethodOfAProxyLooksLikeOneOfEveryJavaObject(ObjectType type) {
     assertThat(OF_EVERY_JAVA_OBJECT).contains("wait", "notify", "notifyAll");
-    assertThat(type.model().declaration().getMethods())
-        .filteredOn(method -> !method.isAnnotationPresent(Deprecated.class)).extracting(Method::getName)
+    assertThat(type.model().declaration().getMethods()).extracting(Method::getName)
         .doesNotContainAnyElementsOf(OF_EVERY_JAVA_OBJECT);
   }
 }

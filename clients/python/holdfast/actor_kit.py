@@ -1,2 +1,0 @@
-"""The released name of actors.kit."""
-from .actors.kit import *  # noqa: F403

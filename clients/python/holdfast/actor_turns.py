@@ -1,2 +1,0 @@
-"""The released name of actors.turns."""
-from .actors.turns import *  # noqa: F403
