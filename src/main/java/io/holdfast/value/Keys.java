@@ -3,8 +3,6 @@ package io.holdfast.value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +20,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Keys {
   /** The longest key in a file or a variable. */
   public static final int MAX_BYTES = 4096;
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private Keys() {
   }
@@ -37,7 +34,7 @@ public final class Keys {
     return of(withoutLineEnd(content));
   }
 
-  /** The content of a file without the line end that closes it. Version 0.1 took all of that as the key. */
+  /** The content of a file without the line end that closes it. */
   public static byte[] withoutLineEnd(byte[] content) {
     int length = content.length;
     if (length > 0 && content[length - 1] == '\n') {
@@ -79,19 +76,14 @@ public final class Keys {
 
   /** The one line of text in these bytes; empty if they are something else. */
   private static Optional<byte[]> line(byte[] bytes) {
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      String key = (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).strip();
-      return key.chars().anyMatch(Character::isISOControl) ? Optional.empty()
-          : Optional.of(key.getBytes(StandardCharsets.UTF_8));
-    } catch (CharacterCodingException noText) {
-      return Optional.empty();
-    }
+    SavedText saved = SavedText.of(bytes, StandardCharsets.UTF_8);
+    String key = saved.text().strip();
+    return !saved.isWhole() || key.chars().anyMatch(Character::isISOControl) ? Optional.empty()
+        : Optional.of(key.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Whether it begins with the byte order mark of UTF-16, and then a character that every language has. */
   private static boolean isWide(byte[] content) {
-    return content.length >= 4 && (content[0] == (byte) 0xFF && content[1] == (byte) 0xFE && content[3] == 0
-        || content[0] == (byte) 0xFE && content[1] == (byte) 0xFF && content[2] == 0);
+    return content.length >= 4 && SavedText.isWide(content) && content[content[0] == (byte) 0xFF ? 3 : 2] == 0;
   }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -16,18 +17,29 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record SavedText(String text, Charset charset, boolean isWhole) {
   public static final String LOST = "\uFFFD";
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+  private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
   /** Reads UTF-8, or UTF-16 after its byte order mark. */
   public static SavedText of(byte[] content) {
-    int start = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
-    return of(content, start == 0xfeff || start == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return of(content, isWide(content) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
   }
 
   public static SavedText of(byte[] content, Charset charset) {
-    String text = new String(content, charset);
-    return new SavedText(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text, charset,
-        !text.contains(LOST) || fits(content, charset));
+    byte[] bytes = withoutMark(content);
+    String text = new String(bytes, charset);
+    return new SavedText(text, charset, !text.contains(LOST) || fits(bytes, charset));
+  }
+
+  /** Whether it begins with the byte order mark of UTF-16, which that charset takes away itself. */
+  public static boolean isWide(byte[] content) {
+    int start = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
+    return start == 0xfeff || start == 0xfffe;
+  }
+
+  /** Takes away the byte order mark of UTF-8. */
+  public static byte[] withoutMark(byte[] content) {
+    return content.length >= MARK.length && Arrays.equals(content, 0, MARK.length, MARK, 0, MARK.length)
+        ? Arrays.copyOfRange(content, MARK.length, content.length) : content;
   }
 
   private static boolean fits(byte[] content, Charset charset) {

@@ -57,9 +57,6 @@ public final class ExportReader {
       "answer", "fact", "end", "schemas", "paused");
 
   private static final byte[] LAST_LINE = "{\"end\"".getBytes(StandardCharsets.US_ASCII);
-  private static final int[] GZIP = {0x1f, 0x8b};
-  private static final int[] MARK = {0xef, 0xbb, 0xbf}; // of UTF-8
-  private static final int[] WIDE_MARK = {0xff, 0xfe}; // of UTF-16, as PowerShell writes it
 
   private InputStream in;
   private final int mostLineBytes;
@@ -93,10 +90,7 @@ public final class ExportReader {
    * @throws BadExport if there is none or it is malformed
    */
   public ExportLine next() throws IOException {
-    if (line == 0) {
-      begin();
-    }
-    byte[] bytes = bytes();
+    byte[] bytes = line == 0 ? firstLine() : bytes();
     try {
       fields = fields(bytes);
       ExportLine read = read();
@@ -112,26 +106,22 @@ public final class ExportReader {
     }
   }
 
-  private void begin() throws IOException {
-    if (startsWith(GZIP)) {
+  private byte[] firstLine() throws IOException {
+    if (isCompressed()) {
       in = new BufferedInputStream(new GZIPInputStream(in), 1 << 16);
     }
-    if (startsWith(WIDE_MARK)) {
-      line++;
+    byte[] first = bytes();
+    if (SavedText.isWide(first)) {
       throw bad("the export was saved as UTF-16, as PowerShell's > does; save it as UTF-8");
-    } else if (startsWith(MARK)) {
-      in.skipNBytes(MARK.length);
     }
+    return SavedText.withoutMark(first);
   }
 
-  private boolean startsWith(int... bytes) throws IOException {
-    in.mark(bytes.length);
-    boolean same = true;
-    for (int expected : bytes) {
-      same = same && in.read() == expected;
-    }
+  private boolean isCompressed() throws IOException {
+    in.mark(2);
+    int start = in.read() | in.read() << 8;
     in.reset();
-    return same;
+    return start == GZIPInputStream.GZIP_MAGIC;
   }
 
   /** Whether nothing but white space follows. */
