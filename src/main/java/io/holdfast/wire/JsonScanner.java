@@ -1,19 +1,26 @@
 package io.holdfast.wire;
 
 import io.holdfast.value.BoolValue;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Reads the plain parts of JSON: ASCII texts without escapes, whole numbers, bools and null. Most frames have nothing
- * else, and a JSON parser would take most of their call's time. Whoever uses this gives up on every other frame, valid
- * or not, and reads that with {@link FrameJson}, which alone decides what is refused.
+ * Reads the plain parts of JSON: ASCII texts without escapes, whole numbers, bools and null, and lists and dicts of
+ * these. Most frames and facts have nothing else, and a JSON parser would take most of their time. Whoever uses this
+ * gives up on all other JSON, valid or not, and reads that with a parser, which alone decides what is refused.
  *
  * <p>Both must read the same; tests compare them. Not thread-safe.
  */
@@ -101,10 +108,59 @@ public final class JsonScanner {
 
   /** Passes the brace that ends the frame, if only white space follows it. */
   public boolean endsFrame() {
-    return skip('}') && next() == NONE;
+    return skip('}') && isAtEnd();
   }
 
-  /** Null when it is not plain. */
+  /** Whether only white space is left. */
+  public boolean isAtEnd() {
+    return next() == NONE;
+  }
+
+  /** The unread bytes without this ending; null if they have another. */
+  public byte[] restBefore(byte[] ending) {
+    int before = end - ending.length;
+    return before >= at && Arrays.equals(bytes, before, end, ending, 0, ending.length)
+        ? Arrays.copyOfRange(bytes, at, before) : null;
+  }
+
+  /** As {@link #value()}, and takes lists and dicts up to so many levels deep. */
+  public Value value(int levels) {
+    return switch (next()) {
+      case '[' -> levels > 0 ? list(levels - 1) : null;
+      case '{' -> levels > 0 ? dict(levels - 1) : null;
+      default -> value();
+    };
+  }
+
+  private Value list(int levels) {
+    at++;
+    List<Value> items = new ArrayList<>(2);
+    while (!skip(']')) {
+      Value item = items.isEmpty() || skip(',') ? value(levels) : null;
+      if (item == null) {
+        return null;
+      }
+      items.add(item);
+    }
+    return new ListValue(items.isEmpty() ? Collections.emptyList() : items);
+  }
+
+  /** A key that begins with a dollar may be the tag of another kind of value. */
+  private Value dict(int levels) {
+    at++;
+    Map<Value, Value> entries = new LinkedHashMap<>(8);
+    while (!skip('}')) {
+      String key = entries.isEmpty() || skip(',') ? text() : null;
+      Value item = key != null && !key.startsWith("$") && skip(':') ? value(levels) : null;
+      if (item == null) {
+        return null;
+      }
+      entries.put(new StringValue(key), item);
+    }
+    return new DictValue(entries.isEmpty() ? Collections.emptyMap() : entries);
+  }
+
+  /** Null when it is not plain, or is a list or a dict. */
   public Value value() {
     switch (next()) {
       case '"':
@@ -183,6 +239,6 @@ public final class JsonScanner {
 
   private boolean isEndOfWord() {
     int after = next();
-    return after == ',' || after == ']' || after == '}';
+    return after == ',' || after == ']' || after == '}' || after == NONE;
   }
 }

@@ -9,6 +9,7 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.holdfast.wire.JsonScanner;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -240,17 +241,18 @@ public final class FactCodec {
 
   /** @throws MalformedValue if the bytes are not a fact of this type */
   public Object decode(byte[] bytes) {
-    Object plain = bytes.length > PlainReader.LONGEST ? readVerbatim(bytes) : readPlain(new PlainReader(bytes, 0));
+    JsonScanner in = new JsonScanner(bytes, 0, bytes.length);
+    Object plain = bytes.length > PlainJson.LONGEST_SCANNED ? readVerbatim(in) : readPlain(in);
     return plain != null ? plain : parse(bytes);
   }
 
   /** Returns null unless {@link #writePlain} could have written the bytes. */
-  private Object readPlain(PlainReader in) {
+  private Object readPlain(JsonScanner in) {
     for (Named named : all) {
       if (in.skip(named.heads[0])) {
         Value[] parts = new Value[named.heads.length - 1];
         for (int i = 0; i < parts.length; i++) {
-          parts[i] = in.value(COMPONENT_DEPTH);
+          parts[i] = in.value(PlainJson.MOST_DEPTH - COMPONENT_DEPTH);
           if (parts[i] == null || !in.skip(named.heads[i + 1])) {
             return null;
           }
@@ -262,14 +264,13 @@ public final class FactCodec {
   }
 
   /** Returns null unless the bytes are a fact with a {@link Verbatim} component, as this class writes it. */
-  private Object readVerbatim(byte[] bytes) {
-    PlainReader in = new PlainReader(bytes, 0);
+  private Object readVerbatim(JsonScanner in) {
     if (verbatim == null || !in.skip(verbatim.heads[0])) {
       return null;
     }
     Value[] parts = new Value[verbatim.heads.length - 1];
     for (int i = 0; i < parts.length - 1; i++) {
-      parts[i] = in.value(COMPONENT_DEPTH);
+      parts[i] = in.value(PlainJson.MOST_DEPTH - COMPONENT_DEPTH);
       if (parts[i] == null || !in.skip(verbatim.heads[i + 1])) {
         return null;
       }

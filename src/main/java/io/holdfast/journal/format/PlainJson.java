@@ -9,6 +9,7 @@ import io.holdfast.value.StateJson;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.holdfast.wire.JsonScanner;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -26,6 +27,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class PlainJson {
   static final int MOST_DEPTH = 8;
+  /** For longer JSON, the start of a parser does not matter, and a scanner that gives up late would. */
+  static final int LONGEST_SCANNED = 1_024;
   private static final long GREATEST = (1L << 53) - 1; // greater numbers are written as {"$int": …}
 
   private PlainJson() {
@@ -43,9 +46,13 @@ public final class PlainJson {
 
   /** As {@link ValueJson#fromBytes}, for any JSON from there to the end of the array. */
   public static Value fromBytes(byte[] json, int from) {
-    PlainReader in = new PlainReader(json, from);
-    Value value = json.length > PlainReader.LONGEST ? null : in.value(0);
-    return value != null && in.isAtEnd() ? value : ValueJson.fromBytes(json, from, json.length - from);
+    return fromBytes(json, from, json.length - from);
+  }
+
+  static Value fromBytes(byte[] json, int from, int length) {
+    JsonScanner in = new JsonScanner(json, from, length);
+    Value value = length > LONGEST_SCANNED ? null : in.value(MOST_DEPTH);
+    return value != null && in.isAtEnd() ? value : ValueJson.fromBytes(json, from, length);
   }
 
   /** @return false if the value contains anything else; then discard what was written */

@@ -3,7 +3,6 @@ package io.holdfast.journal.format;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jetbrains.annotations.ApiStatus;
@@ -83,8 +82,7 @@ public final class RecordInput {
     int length = count();
     at += length;
     try {
-      return length <= PlainReader.LONGEST ? PlainJson.fromBytes(Arrays.copyOfRange(bytes, at - length, at), 0)
-          : ValueJson.fromBytes(bytes, at - length, length);
+      return PlainJson.fromBytes(bytes, at - length, length);
     } catch (MalformedValue e) {
       throw new MalformedRecord("cannot read a value: " + e.getMessage(), e);
     }

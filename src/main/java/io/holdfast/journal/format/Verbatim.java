@@ -15,5 +15,5 @@ import org.jetbrains.annotations.ApiStatus;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Verbatim {
   /** With at least so many bytes of JSON, the component keeps them. */
-  int LEAST_BYTES = PlainReader.LONGEST;
+  int LEAST_BYTES = PlainJson.LONGEST_SCANNED;
 }

@@ -6,6 +6,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.holdfast.wire.JsonScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +87,7 @@ class PlainJsonTest {
   void everyChangeOfOneByteIsReadOrRefusedAsByAParser() {
     byte[] json = "[10,-3,999999999999999999,\"a b\",{\"k\":[],\"n\":{},\"xint\":\"7\"},null,true,false]"
         .getBytes(StandardCharsets.UTF_8);
-    assertThat(new PlainReader(json, 0).value(0)).isEqualTo(ValueJson.fromBytes(json));
+    assertThat(new JsonScanner(json, 0, json.length).value(3)).isEqualTo(ValueJson.fromBytes(json));
     for (int at = 0; at < json.length; at++) {
       assertReadAlike(Arrays.copyOf(json, at));
       for (byte other : "09-+.e\"\\,:[]{}$kn \n\u007fé".getBytes(StandardCharsets.UTF_8)) {
