@@ -315,11 +315,7 @@ public final class ArchiveWriter {
   /** This process counts the time while the host restarts, and the host counts it while no such process runs. */
   private Round.Age age(HostOperations host) {
     long seenMs = steadyMs.getAsLong() - latestAtMs;
-    ClusterTime now = ClusterClock.read(host).orElse(null);
-    if (now == null && !hasReported) {
-      observer.say("warning: the host does not tell this user its time, so this machine's clock dates the backups, and "
-          + "they age only while this command runs. Upgrade the host, or let the user call 'overview' and 'stats'");
-    }
+    ClusterTime now = ClusterClock.read(host);
     return archive.latest().map(Round::age).map(before -> new Round.Age(before.since(),
             before.ms() + Math.max(seenMs, ClusterClock.passedMs(before.host(), now)), now))
         .orElse(new Round.Age(next(), 0, now));

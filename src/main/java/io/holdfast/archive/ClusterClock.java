@@ -1,10 +1,7 @@
 package io.holdfast.archive;
 
-import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterTime;
-import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Reads the clocks of a cluster, and tells how much time has certainly passed between two readings. */
@@ -13,18 +10,9 @@ public final class ClusterClock {
   private ClusterClock() {
   }
 
-  /** Empty if the host is of 0.5 or earlier, and this user may not see its overview and its metrics. Blocks. */
-  public static Optional<ClusterTime> read(HostOperations host) {
-    try {
-      return Optional.of(HostFiles.await(host.clusterTime()));
-    } catch (NoSuchOperation olderHost) {
-      try {
-        HostOperations.Stats stats = HostFiles.await(host.stats());
-        return Optional.of(new ClusterTime(HostFiles.await(host.overview()).time(), stats.node(), 0, stats.uptimeMs()));
-      } catch (Denied e) {
-        return Optional.empty();
-      }
-    }
+  /** Blocks. */
+  public static ClusterTime read(HostOperations host) {
+    return HostFiles.await(host.clusterTime());
   }
 
   /** Whether one process has given both readings. Null stands for no reading. */

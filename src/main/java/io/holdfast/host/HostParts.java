@@ -170,7 +170,7 @@ final class HostParts implements LocalParts {
         () -> objects.running().stream().map(ObjectVerticle::standing).filter(Objects::nonNull)
             .mapToInt(StandingInstance::stateBytes).max().orElse(0));
     metrics.gauge("holdfast.durable.limit.bytes", "The size up to which the state of a durable object may grow",
-        () -> StateSize.limitOf(options.getLimits(), journal));
+        () -> StateSize.limitOf(options.getLimits()));
     quotaExchange = new QuotaExchange(objects, directory);
     windDown = new WindDown(objects, clock, stopTime);
     standIns = new StandIns(objects, directory, platform::newId, clock);

@@ -1,6 +1,5 @@
 package io.holdfast.object;
 
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.instance.StandIn;
 import io.holdfast.value.DictValue;
@@ -22,10 +21,9 @@ public final class HostNotes {
    * is in the record of the creation, so no crash can leave the object without an end.
    */
   public static final StringValue IDLE_TTL = new StringValue("$idle_ttl_ms");
-  /** The object is a singleton or a durable object. Hosts of earlier versions keep it as one whose class they lack. */
+  /** The object is a singleton or a durable object. */
   static final StringValue STANDING = new StringValue("$standing");
   public static final DictValue OF_STANDING = new DictValue(Map.of(STANDING, Value.of(true)));
-  private static final int PROTOCOL_OF_IDLE_TTL = 3;
 
   private HostNotes() {
   }
@@ -52,13 +50,6 @@ public final class HostNotes {
 
   public static boolean isStanding(Made object) {
     return object.options().entries().containsKey(STANDING);
-  }
-
-  /** @throws Unavailable if hosts that read this protocol do not know one of the notes */
-  public static void requireReadable(DictValue options, int protocol) {
-    if (protocol < PROTOCOL_OF_IDLE_TTL && options.entries().containsKey(IDLE_TTL)) {
-      throw LiveObject.needsLaterVersion();
-    }
   }
 
   static DictValue without(DictValue options) {

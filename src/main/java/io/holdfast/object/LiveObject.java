@@ -200,15 +200,9 @@ public final class LiveObject {
   /** @throws Unavailable when not all hosts of the cluster have the version that can read this fact */
   void requireReadable(Object fact) {
     if (!type.facts().isReadable(fact, host.journal().protocol())) {
-      throw needsLaterVersion();
-    } else if (fact instanceof CommonFact.OptionsChanged change) {
-      ChangedDefaults.requireReadable(type, change.options(), host.journal().protocol());
+      throw new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
+          + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
     }
-  }
-
-  static Unavailable needsLaterVersion() {
-    return new Unavailable("this operation needs a later version of Holdfast than some hosts of the cluster have; "
-        + "'holdfast cluster status' lists them. Replace these hosts, then repeat the call");
   }
 
   static Broken broken(String why) {

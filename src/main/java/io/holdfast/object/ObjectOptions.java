@@ -56,7 +56,7 @@ public final class ObjectOptions {
   }
 
   private boolean hasHad(Value option, Value value) {
-    return value.equals(atCreation.entries().get(option)) || ChangedDefaults.wasDefault(type, atCreation, option, value)
+    return value.equals(atCreation.entries().get(option))
         || changes.stream().anyMatch(change -> value.equals(change.options().entries().get(option)));
   }
 

@@ -272,12 +272,6 @@ public abstract class SharedObject<F> {
     turn.showAs(fact, forWatchers);
   }
 
-  /** False while some hosts of the cluster cannot read this fact. */
-  @ApiStatus.Internal
-  protected final boolean canCommit(F fact) {
-    return turn.live().type.facts().isReadable(fact, turn.live().host.journal().protocol());
-  }
-
   /** Opens a line of waiting callers. They are served in order of arrival while the condition holds. */
   protected final WaitLine openWhile(BooleanSupplier open) {
     return open(WaitLine.Purpose.EVENT, open);
@@ -410,12 +404,6 @@ public abstract class SharedObject<F> {
   @ApiStatus.Internal
   protected final void requireFit(ObjectCall call) {
     turn.live().host.client().requireFit(call);
-  }
-
-  /** Refuses the operation now if it could not commit this fact later. */
-  @ApiStatus.Internal
-  protected final void requireCommittable(F fact) {
-    turn.live().requireReadable(fact);
   }
 
   /**

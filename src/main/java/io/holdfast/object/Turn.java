@@ -236,7 +236,7 @@ public final class Turn {
    */
   boolean commitDate(CommonFact date) {
     Journal journal = live.host.journal();
-    if (journal.durable() && live.type.facts().isReadable(date, journal.protocol()) && journal.refusal(false) == null) {
+    if (journal.durable() && journal.refusal(false) == null) {
       commitCommon(date);
       return true;
     }

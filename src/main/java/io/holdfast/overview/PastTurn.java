@@ -19,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record PastTurn(ActorChange change, boolean changesData, long index, long from, long to,
     List<ReminderChange> reminders, List<TurnEvent> events, List<KeyChange> keys) {
-  /** For the index and the positions of a change that a host of version 0.5 has told. */
+  /** For the index and the positions of a change in a {@link HistoryPage}, which has none. */
   public static final long UNKNOWN = -1;
 
   /** A reminder as it is stored. {@code everyMs} is 0 if it comes once. */

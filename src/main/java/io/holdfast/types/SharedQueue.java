@@ -4,7 +4,6 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
-import io.holdfast.model.marks.ChangedDefault;
 import io.holdfast.model.marks.LeftOutIfUnfit;
 import io.holdfast.model.marks.NullIfUnfit;
 import io.holdfast.value.Value;
@@ -31,7 +30,6 @@ import java.util.Optional;
     + "Waiting callers are served in order of arrival. "
     + "Leased and delayed items count for maxsize, so there is always room for them to come back; "
     + "dead letters do not, and they count as done for join. A priority queue returns equal items in order of arrival.")
-@ChangedDefault(option = "max_dead_letters", was = 1_000, protocol = 6, meanwhile = 1_000_000)
 public interface SharedQueue<V> {
   /** Which item comes next. */
   enum Kind {

@@ -91,7 +91,7 @@ public final class ActorPlan {
   /** @param mayBeErased whether the host's log has lost the turn, as it does in an erasure */
   void add(PastTurn turn, boolean mayBeErased) {
     boolean isFaulty = choice.isFaulty(turn);
-    if (turn.index() != PastTurn.UNKNOWN && turn.index() <= readIndex) {
+    if (turn.index() <= readIndex) {
       return;
     } else if (isBehind || turn.from() != position) {
       isBehind = true;
@@ -110,7 +110,7 @@ public final class ActorPlan {
     if (turn.changesData()) {
       followDeletion(fate);
     }
-    boolean isRepair = fate.isRevert() && hasFault && turn.index() != PastTurn.UNKNOWN
+    boolean isRepair = fate.isRevert() && hasFault
         && parts.values().stream().noneMatch(PartUndo::differsAfterRevert);
     repairs += isRepair ? 1 : 0;
     if (isRepair && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())) {
@@ -163,17 +163,10 @@ public final class ActorPlan {
           + (RevertChoice.deletes(turn) ? "deleted" : "edited") + " it, and the host's log no longer has that: if it "
           + "was erased, the revert brings erased data back");
     }
-    if (turn.index() == PastTurn.UNKNOWN) {
-      hasOldLeader();
-    }
   }
 
   void fallsShort(String why) {
     shortfalls.add(why);
-  }
-
-  void hasOldLeader() {
-    shortfalls.add("its host has an earlier version of Holdfast, which reverts neither reminders nor keys");
   }
 
   // ---------------------------------------------------------------- what follows from them
@@ -240,7 +233,7 @@ public final class ActorPlan {
    * been the removal of an actor that had nothing, whose position is 0.
    */
   private Optional<Long> expectedPosition() {
-    return !hasUnknownTurns ? Optional.of(position).filter(known -> known != PastTurn.UNKNOWN)
+    return !hasUnknownTurns ? Optional.of(position)
         : Optional.of(0L).filter(none -> parts.get(ActorPart.REMINDERS).differs());
   }
 

@@ -1,12 +1,9 @@
 package io.holdfast.undo;
 
 import io.holdfast.actor.history.HistoryQuery;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
-import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.overview.PastTurn;
 import io.holdfast.overview.TurnPage;
-import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The history in the logs of a running host or cluster. */
@@ -52,16 +48,14 @@ public final class HostHistory extends HistorySource {
     return latest.stream().flatMap(List::stream).toList();
   }
 
-  /** A host of version 0.5 has only the changes, and takes some other turns for changes. */
   private TurnPage page(HistoryQuery query, boolean all) {
-    Supplier<Future<TurnPage>> changes = () -> host.actorHistory(query.actors(), query.sinceMs(), query.after(),
-        query.limit(), query.reverse(), query.values()).map(TurnPage::of);
-    TurnPage page = retries.read(!all ? changes : () -> host.actorTurns(query.actors(), query.sinceMs(),
-        query.after(), query.limit(), query.reverse(), query.values())
-        .recover(why -> why instanceof NoSuchOperation ? changes.get() : Future.failedFuture(why))).await();
+    TurnPage page = retries.read(() -> all
+        ? host.actorTurns(query.actors(), query.sinceMs(), query.after(), query.limit(), query.reverse(),
+            query.values())
+        : host.actorHistory(query.actors(), query.sinceMs(), query.after(), query.limit(), query.reverse(),
+            query.values()).map(TurnPage::of)).await();
     note(page);
-    return page.with(page.turns().stream().filter(turn -> !turn.change().operation().startsWith(TurnStamp.NO_DATA))
-        .toList(), page.next());
+    return page;
   }
 
   @Override

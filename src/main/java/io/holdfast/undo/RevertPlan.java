@@ -165,8 +165,7 @@ public final class RevertPlan {
     boolean isJoined;
     try (Archive archive = awaitBackup(opener)) {
       ArchivedEntries past = archive.past();
-      isJoined = shortLogs.values().stream().allMatch(log -> log.firstIndex() != PastTurn.UNKNOWN
-          && reaches(past, log) && log.covers(past.lastMs()));
+      isJoined = shortLogs.values().stream().allMatch(log -> reaches(past, log) && log.covers(past.lastMs()));
       if (!shortLogs.isEmpty()) {
         ArchivedHistory archived = ArchivedHistory.of(archive, Long.MAX_VALUE);
         archived.read(wanted(choice.actors(), choice.timeMs()), this::take);

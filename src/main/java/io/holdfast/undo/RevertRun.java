@@ -3,12 +3,10 @@ package io.holdfast.undo;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorUndo;
-import io.holdfast.overview.PastTurn;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -71,8 +68,8 @@ public final class RevertRun {
     HostRetries.forEach(actors, this::attempt);
     for (int round = 0; round < ROUNDS; round++) {
       int most = round == 0 ? HistoryQuery.MOST_PATTERNS : HELD_AT_ONCE;
-      for (List<ActorPlan> all : actors.stream().filter(actor -> stale.contains(actor)
-          && actor.position != PastTurn.UNKNOWN).collect(Collectors.groupingBy(actor -> actor.partition)).values()) {
+      for (List<ActorPlan> all : actors.stream().filter(stale::contains)
+          .collect(Collectors.groupingBy(actor -> actor.partition)).values()) {
         for (int from = 0; from < all.size(); from += most) {
           retry(all.subList(from, Math.min(all.size(), from + most)), round > 0);
         }
@@ -142,7 +139,7 @@ public final class RevertRun {
     return number.transform(done -> {
       if (done.succeeded()) {
         successOf(actor).run();
-      } else if (done.cause() instanceof Unknown && actor.position != PastTurn.UNKNOWN) {
+      } else if (done.cause() instanceof Unknown) {
         uncertain.put(actor, successOf(actor));
         stale.add(actor);
       } else if (done.cause() instanceof StaleToken) {
@@ -154,19 +151,9 @@ public final class RevertRun {
     });
   }
 
-  /** Version 0.5 reverts only whole states and entries. */
   private Future<Long> send(ActorPlan actor, ActorUndo turn) {
-    Supplier<Future<Long>> plain = () -> {
-      if (!turn.deletes() && turn.state().isEmpty() || plan.choice.safe()) {
-        return Future.failedFuture(new NoSuchOperation("its host has an earlier version of Holdfast, which reverts "
-            + "only whole states; upgrade it"));
-      }
-      actor.hasOldLeader();
-      return plan.host.revertActor(actor.actor, turn.number(), turn.state(), turn.entries());
-    };
-    return plan.retries.insist(actor.position == PastTurn.UNKNOWN ? plain : () -> plan.host
-        .undoActor(actor.actor, turn).recover(why -> why instanceof NoSuchOperation ? plain.get()
-            : why instanceof Denied ? sendWithoutCalls(actor, turn, why) : Future.failedFuture(why)));
+    return plan.retries.insist(() -> plan.host.undoActor(actor.actor, turn)
+        .recover(why -> why instanceof Denied ? sendWithoutCalls(actor, turn, why) : Future.failedFuture(why)));
   }
 
   /** The permission to revert is enough for all but the calls. */

@@ -50,7 +50,6 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -373,20 +372,6 @@ class BacklogTest {
     passFinely(20_000);
     assertThat(provider.accepted).isEqualTo(provider.requests).isEqualTo(419);
     assertThat(life.table.use().get(0).tasks().get(0).open()).isZero();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {5, 6})
-  void whileOlderHostsMayLeadTheOperatorIsWarnedOfRatesAndTheLogHasNothingNew(int protocol) {
-    Campaign.Provider provider = deployCampaigns();
-    life.protocol = protocol;
-    call("campaign/a", "mail", "reported", "acme", 21);
-    assertThat(life.table.problems()).filteredOn(text -> text.contains("may be exceeded")).hasSize(6 - protocol);
-    assertThat(log.stream().flatMap(record -> record instanceof StoredRecord.Turn turn ? turn.facts().stream() : null))
-        .filteredOn(fact -> new String(fact, StandardCharsets.UTF_8).contains("throttled_since_ms\":1"))
-        .hasSize(protocol - 5);
-    pass(2);
-    assertThat(provider.accepted).isEqualTo(21);
   }
 
   private Campaign.Provider deployCampaigns() {

@@ -8,7 +8,6 @@ import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryRead;
 import io.holdfast.actor.store.ActorDisk;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -389,13 +388,5 @@ class EntriesRandomTest {
     read.put(Value.of(ActorTurn.TOKEN), Value.of(7));
     assertThat(await(call(0, StateCalls.ENTRIES, new DictValue(read))).cause()).isInstanceOf(Unavailable.class)
         .hasMessageContaining("another host leads");
-  }
-
-  @Test
-  void entriesWaitUntilAllHostsCanReadThem() {
-    begin(ActorDisk.NONE);
-    life.protocol = ActorFact.PROTOCOL_OF_ENTRIES - 1;
-    assertThat(await(put(0, 0, 1)).cause()).isInstanceOf(Unavailable.class);
-    assertThat(log).isEmpty();
   }
 }

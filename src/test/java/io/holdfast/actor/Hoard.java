@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Actors that pile up each kind of data. The class also runs on version 0.4. */
+/** Actors that pile up each kind of data. */
 @SharedType("hoard")
 public interface Hoard {
   /** A system property of the host: {@code up}, {@code hangs}, or anything else for a server that refuses. */

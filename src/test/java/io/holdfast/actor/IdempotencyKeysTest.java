@@ -9,7 +9,6 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.StateCalls;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -87,7 +86,6 @@ class IdempotencyKeysTest {
 
   @BeforeEach
   void begin() {
-    journal.protocol = ActorFact.PROTOCOL_OF_ANSWERS;
     kit.limits().setIdempotencyMs(RETENTION_SECONDS * 1_000L);
     classes.add(this, Actors.of(TillActor.class).read(), List.of());
     lead(List.of());
@@ -473,8 +471,6 @@ class IdempotencyKeysTest {
     for (String operation : List.of("drop", StateCalls.MEND)) {
       assertThat(call("a", operation).cause()).hasMessageContaining("leave the key out");
     }
-    journal.protocol = ActorFact.PROTOCOL_OF_ANSWERS - 1;
-    assertThat(call("a", "pay", 5).cause()).isInstanceOf(Unavailable.class).hasMessageContaining("a later version");
     assertThat(log).isEmpty();
   }
 

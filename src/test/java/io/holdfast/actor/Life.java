@@ -1,11 +1,11 @@
 package io.holdfast.actor;
 
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.object.loop.ManualLoop;
@@ -25,7 +25,7 @@ final class Life implements Journal {
   final KitHost host = new KitHost(() -> this.table, this);
   ActorTable table;
   String refusal;
-  int protocol = ActorFact.PROTOCOL_OF_FAILURES;
+  int protocol = Protocol.OWN.latest();
 
   Life(List<StoredRecord> log, AtomicLong numbers) {
     this.log = log;

@@ -32,7 +32,6 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.model.call.TypedProxies;
-import io.holdfast.overview.ActorUse;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -257,34 +256,7 @@ class MessageCrashTest {
   }
 
   @Test
-  void whatFailsWaitsUntilAllHostsCanKeepIt() {
-    List<ObjectCall> tried = new ArrayList<>();
-    classes.add(this, Actors.of(Scripted.class, () -> new Scripted(Map.of("fail", actor -> Future.failedFuture("no"),
-        "begin", actor -> {
-          actor.send(ObjectCall.of("jobs", "put", 1));
-          actor.remind("r", Duration.ZERO, Steps.step("fail"));
-          return Future.succeededFuture();
-        }))).read(), List.of());
-    start();
-    life.protocol = ActorFact.PROTOCOL;
-    life.host.stub("jobs", call -> Integer.parseInt("" + tried.add(call)));
-    life.table.call(new PromisedCall(CallTarget.of("script/1"), "run", Arguments.positional(Value.of("begin")),
-        Caller.anonymous()));
-    for (int second = 0; second < 60; second++) {
-      life.keep(Integer.MAX_VALUE);
-      life.loop.advance(Duration.ofSeconds(1));
-    }
-    assertThat(life.table.use().get(0)).extracting(ActorUse::waiting, ActorUse::kept).containsExactly(1L, 0L);
-    assertThat(life.table.use().get(0).delay().orElseThrow().text()).contains("version 0.3");
-    life.protocol = ActorFact.PROTOCOL_OF_FAILURES;
-    settle();
-    start();
-    assertThat(life.table.use().get(0).kept()).isEqualTo(2);
-    assertThat(tried).hasSize(1);
-  }
-
-  @Test
-  void noTaskIsMadeWhileAHostWouldTakeItForAMessage() {
+  void nothingOfATurnIsStoredWhileAHostCannotReadOneOfItsFacts() {
     classes.add(this, Actors.of(Scripted.class, () -> new Scripted(Map.of("pay", actor -> {
       actor.task(Buyer.Bank.class, Buyer.Bank::ring);
       return Future.succeededFuture();
@@ -372,15 +344,6 @@ class MessageCrashTest {
         "['every'] true", "['every'] false");
     assertThat(life.table.dataOf("script/1").result().snapshot()).as("what is left").singleElement()
         .isInstanceOf(ActorFact.ReminderSet.class);
-  }
-
-  @Test
-  void noTraceIsStoredWhileAHostCannotReadIt() {
-    deployStepsOfAnOrder();
-    life.protocol = ActorFact.PROTOCOL;
-    runScript("order", TRACE);
-    settle();
-    assertThat(stepsInTheJournal()).hasSize(5).allMatch(step -> step.endsWith("false"));
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.run.ActorRepair;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -16,8 +15,6 @@ import io.holdfast.value.ListValue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ChangesTo}. */
 class StateChangesTest {
@@ -28,11 +25,9 @@ class StateChangesTest {
         .map(call -> JavaValues.toJava(((ListValue) call.args()).items().get(0), StoredState.class)).toList();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {ActorFact.PROTOCOL, ActorFact.PROTOCOL_OF_NUMBERS})
-  void aSearchGivesTheNumberOfTheLatestChangeAlsoAfterMendingAndBesideVersion03(int protocol) {
+  @Test
+  void aSearchGivesTheNumberOfTheLatestChangeAlsoAfterMending() {
     try (SalesTable sales = new SalesTable(null, Sale.FedSaleActor.class)) {
-      sales.journal.protocol(protocol);
       sales.done(sales.sale(1).place(1));
       sales.done(sales.mend("1", "count=2"));
       List<StoredState> changes = changes(sales.host.sent());

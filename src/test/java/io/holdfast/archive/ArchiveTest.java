@@ -11,9 +11,7 @@ import io.holdfast.archive.ArchiveWriter.Plan;
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Full;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.KeptHost;
 import io.holdfast.journal.LogRetention;
@@ -32,13 +30,11 @@ import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -554,22 +550,6 @@ class ArchiveTest {
       assertThat(check().good()).extracting(RoundName::time).containsAll(made);
     }
     assertThat(restoredNumber()).isEqualTo(Value.of(3));
-  }
-
-  @Test
-  @ReleaseTest
-  void anOlderHostThatDoesNotTellItsTimeIsBackedUpWithAWarning() throws IOException {
-    HostOperations real = operations;
-    operations = (HostOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
-        new Class<?>[] {HostOperations.class}, (proxy, method, given) -> switch (method.getName()) {
-          case "clusterTime" -> Future.failedFuture(new NoSuchOperation("cluster_time"));
-          case "overview" -> Future.failedFuture(new Denied("overview"));
-          default -> method.invoke(real, given);
-        });
-    assertThat(backUp(1).time()).isEqualTo("2026-12-30T08:59:00Z");
-    assertThat(round()).isEmpty();
-    expireAll();
-    assertThat(said.toString(UTF_8)).containsOnlyOnce("this machine's clock dates").contains("deleting the backups");
   }
 
   private List<String> findingsOfExpiry() {

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
@@ -17,7 +18,10 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.PastEntries;
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
@@ -62,6 +66,7 @@ class ReleasedClusterIT {
   Path directory;
 
   private final List<Vertx> started = new ArrayList<>();
+  private final List<Journal> journals = new ArrayList<>();
 
   @AfterEach
   void stop() {
@@ -101,6 +106,9 @@ class ReleasedClusterIT {
         new PythonOptions(key).setAddress(LOOPBACK, 0).setTemplates(templates)), "a python entrance").port();
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
+    assertThat(call(bridge, "--authkey-file", "authkey", "--create", "counter", "upgraded", "add", "1").out())
+        .containsExactly("1");
+    until("an entry in the protocol of this version", () -> protocolOfLatestEntry() == Protocol.OWN.latest());
 
     Object printer = released.loadClass("Clerk$JammedPrinter").getConstructor().newInstance();
     Object gate = released.loadClass("Courier$BusyGate").getConstructor().newInstance();
@@ -128,6 +136,30 @@ class ReleasedClusterIT {
     assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
   }
 
+  /** Of partition 0; 0 while its leader changes. */
+  private int protocolOfLatestEntry() {
+    int[] protocol = {0};
+    PastEntries.Reader reader = new PastEntries.Reader() {
+      @Override
+      public void snapshot(long index) {
+        protocol[0] = 0;
+      }
+
+      @Override
+      public boolean entry(long index, boolean inSnapshot, byte[] bytes) {
+        protocol[0] = bytes.length == 0 ? protocol[0] : bytes[0];
+        return true;
+      }
+    };
+    for (Journal journal : journals) {
+      PastEntries log = await(journal.past().otherwiseEmpty(), "the log"); // only the leader gives it
+      if (log != null) {
+        assertThatCode(() -> log.read(0, 0, reader)).doesNotThrowAnyException();
+      }
+    }
+    return protocol[0];
+  }
+
   private static <T> Actors withTasks(Actors actors, Class<T> tasks, Object code) {
     return actors.withTasks(tasks, tasks.cast(code));
   }
@@ -151,9 +183,9 @@ class ReleasedClusterIT {
     Path journal = directory.resolve(data).resolve("journal");
     HostOptions host = new HostOptions();
     types.forEach(host::addType);
-    return Host.start(vertx, host.setExpectedVoters(3).setJournal(ClusterJournal.open(
-        new JournalOptions(journal), DiskJournal.Surroundings.of(journal, Runnable::run, progress -> { }), LOOPBACK,
-        options.getIdentity())));
+    journals.add(ClusterJournal.open(new JournalOptions(journal),
+        DiskJournal.Surroundings.of(journal, Runnable::run, progress -> { }), LOOPBACK, options.getIdentity()));
+    return Host.start(vertx, host.setExpectedVoters(3).setJournal(journals.get(journals.size() - 1)));
   }
 
   private byte[] content(String file) throws Exception {

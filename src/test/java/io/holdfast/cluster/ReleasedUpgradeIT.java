@@ -28,6 +28,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,34 @@ class ReleasedUpgradeIT {
     }
   }
 
+  /** With its third voter away, a cluster of 0.9 goes on writing the protocol that it has found. */
+  @ReleaseTest
+  @Test
+  void aReleasedVoterThatHasNotRaisedItsLogFollowsAnUpgradedLeaderAndLeadsAgain() throws Exception {
+    Path stored = Files.createDirectory(directory.resolve("stored"));
+    Release.V0_8.unpack("cluster.tar.gz", stored);
+    Files.copy(stored.resolve("secret"), directory.resolve("secret"), StandardCopyOption.REPLACE_EXISTING);
+    addReleasedHosts(2);
+    for (int n = 0; n < 2; n++) {
+      Path data = cluster.hosts().get(n).data();
+      Files.createDirectories(data.getParent());
+      Files.move(stored.resolve("host" + (n + 1)), data);
+    }
+    cluster.startAll();
+    TestHost upgraded = cluster.hosts().get(0);
+    TestHost released = cluster.hosts().get(1);
+    SharedCounter hits = cluster.connect(vertx, released).counter("hits");
+    assertThat(await(hits.add(1), "a call")).isEqualTo(1);
+    assertThat(cluster.logs()).doesNotContain("all hosts that vote read protocol");
+
+    upgrade(upgraded);
+    makeLeader(upgraded);
+    assertThat(await(hits.add(1), "a call")).isEqualTo(2);
+    makeLeader(released);
+    assertThat(await(hits.add(1), "a call")).isEqualTo(3);
+    assertThat(values("check", released)).endsWith("values are there");
+  }
+
   /** The host that goes back is needed for a quorum. */
   @ReleaseTest
   @Test
@@ -215,14 +244,18 @@ class ReleasedUpgradeIT {
         .forEach(counter -> calls.of(counter).add(1))), "a batch with objects that were there before");
   }
 
-  private void startCluster(String... more) throws Exception {
+  private void addReleasedHosts(int count, String... more) throws Exception {
     PythonScript.assumeNewest();
     List<String> arguments = new ArrayList<>(List.of("--expect", "3"));
     arguments.addAll(List.of(more));
     Files.readAllLines(RELEASED.resolve("declared.txt")).forEach(line -> arguments.addAll(List.of("--declare", line)));
-    cluster.add(3, arguments.toArray(String[]::new));
+    cluster.add(count, arguments.toArray(String[]::new));
     String classPath = releasedClassPath();
     cluster.hosts().forEach(host -> host.replaceClassPath(classPath));
+  }
+
+  private void startCluster(String... more) throws Exception {
+    addReleasedHosts(3, more);
     cluster.startAll();
     for (TestHost host : cluster.hosts()) {
       assertThat(host.awaitReady().getString("version")).isEqualTo(releasedVersion());

@@ -46,7 +46,7 @@ class RollingUpgradeIT {
 
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
-    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(7, 2)", "new Protocol(8, 2)");
+    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(7, 7)", "new Protocol(8, 7)");
     change(classes, "io/holdfast/types/coordination/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }

@@ -126,7 +126,7 @@ class ClusterMembersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1, true", "4, 3, true", "99, 98, false", "1, 1, false", ", , false"})
+  @CsvSource({"7, 2, true", "8, 7, true", "99, 98, false", "6, 2, false", ", , false"})
   void aHostBelongsToThoseWhoseMessagesItUnderstands(String latest, String least, boolean fits) {
     Config config = config(options("the secret of them all").addSeed(seed));
     Map<String, String> attributes = config.getMemberAttributeConfig().getAttributes();
@@ -164,8 +164,8 @@ class ClusterMembersTest {
     int port = later.getCluster().getLocalMember().getAddress().getPort();
     assertThatThrownBy(() -> await(Cluster.join(options("the secret of them all").addSeed("127.0.0.1:" + port)),
         "a Vert.x instance")).isInstanceOf(Denied.class).hasMessage("the host at 127.0.0.1:" + port
-            + " has another version of Holdfast; start this one with the same, or stop all hosts before you start them "
-            + "with another");
+            + " has another version of Holdfast, and this version needs 0.9 or later on all nodes; stop all of them, "
+            + "and start them again with one version");
     later.shutdown();
   }
 

@@ -168,7 +168,8 @@ public final class ObjectKit implements AutoCloseable {
         .map(fact -> type.facts().decode(type.facts().encode(fact))).toList(), downMs);
   }
 
-  private ObjectKit restartedFrom(List<Object> facts, long downMs) {
+  /** The same from these facts, such as those that an earlier version has stored. */
+  public ObjectKit restartedFrom(List<Object> facts, long downMs) {
     return new ObjectKit(type, runtime.options(), type.create(runtime.options()), limits, facts, lastToken, client,
         clock.wallMs() + downMs, null);
   }

@@ -158,7 +158,6 @@ class ReadPolicyTest {
     Value forged = ParameterNames.attach(Value.list(Value.of(1)), List.of("amount"));
     assertThatThrownBy(() -> ParameterNames.attach(forged, List.of())).isInstanceOf(BadArguments.class);
     assertThat(ParameterNames.strip(ParameterNames.attach(forged, List.of("id", "payload")))).isEqualTo(forged);
-    assertThat(ParameterNames.forProtocol(forged, 4)).isEqualTo(Value.list(Value.of(1)));
   }
 
   @Test

@@ -51,8 +51,6 @@ class ObjectOptionsTest {
       assertThat(change(kit, "limit", 2).failure()).isInstanceOf(Unavailable.class);
       assertThat(kit.facts()).isEmpty();
     }
-    DictValue idle = HostNotes.with(DictValue.of(), HostNotes.IDLE_TTL, Value.of(5));
-    assertThatThrownBy(() -> HostNotes.requireReadable(idle, 2)).isInstanceOf(Unavailable.class);
   }
 
   @Test

@@ -22,7 +22,6 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
-import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -75,7 +74,7 @@ public final class Effects {
   // ---------------------------------------------------------------- what the actor does
 
   public void store(StateSet state, SortedParts sorted) {
-    toStore = state.with(sorted, home.journal().protocol());
+    toStore = state.with(sorted);
   }
 
   /** Call this before anything else is done. */
@@ -120,15 +119,9 @@ public final class Effects {
 
   private Outgoing add(ObjectCall call, boolean toActor) {
     Arguments.of(call.args());
-    Value args = argsOf(call);
-    ObjectCall stored = args == call.args() ? call : new ObjectCall(call.object(), call.op(), args);
-    Outgoing outgoing = new Outgoing(message(stored, toActor, MOST_CALL_BYTES), home.journal().protocol());
+    Outgoing outgoing = new Outgoing(message(call, toActor, MOST_CALL_BYTES));
     messages.add(outgoing);
     return outgoing;
-  }
-
-  private Value argsOf(ObjectCall call) {
-    return ParameterNames.forProtocol(call.args(), home.journal().protocol());
   }
 
   /** @param call its object is the name of the task's code */
@@ -169,7 +162,7 @@ public final class Effects {
   public void reserveFor(ObjectCall change) {
     try {
       if (change != null) {
-        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES), home.journal().protocol()));
+        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES)));
       }
     } catch (TooLarge e) {
       throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
@@ -191,7 +184,7 @@ public final class Effects {
     } else if (atMs > LATEST_MS) {
       throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
     }
-    setReminder(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), argsOf(call)), call,
+    setReminder(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call,
         MOST_CALL_BYTES));
   }
 

@@ -9,7 +9,6 @@ import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.List;
@@ -23,15 +22,13 @@ public final class Outgoing {
   private static final int MOST_BOUND_BYTES = 32 << 10;
 
   private final MessageSent message;
-  private final int protocol; // of the log
   private Continuation then; // this and the next two: null for none
   private Continuation orElse;
   private TaskTerms terms;
   private String name = "";
   private boolean isDropped;
 
-  Outgoing(MessageSent message, int protocol) {
-    this.protocol = protocol;
+  Outgoing(MessageSent message) {
     this.message = message;
   }
 
@@ -56,7 +53,7 @@ public final class Outgoing {
       throw new TooLarge("the further arguments for " + next.op() + " have more than " + MOST_BOUND_BYTES + " bytes, "
           + "the limit; keep them in the state");
     }
-    return new Continuation(next.op(), ParameterNames.forProtocol(named.args(), protocol), next.slot());
+    return named;
   }
 
   private static int bytesOf(Continuation next) {

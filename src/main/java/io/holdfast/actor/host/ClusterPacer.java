@@ -5,7 +5,6 @@ import io.holdfast.actor.rate.Pacer;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -63,15 +62,13 @@ final class ClusterPacer extends Pacer {
     List<Unsent> batch = Stream.generate(unsent::remove).limit(Math.min(unsent.size(), LARGEST_BATCH)).toList();
     PaceRequests requests = new PaceRequests(batch.stream().map(Unsent::request).toList());
     underWay++;
-    // A leader of version 0.6 keeps no paces. A rate for each host is then better than none.
-    PeerFeature.TASK_RATES.orElse(clock.here(directory.askLeader(0, requests)), () -> answerHere(requests))
-        .onComplete(done -> {
-          underWay--;
-          for (int i = 0; i < batch.size(); i++) {
-            batch.get(i).answer.complete(done.succeeded() ? done.result().get(i) : null, done.cause());
-          }
-          send();
-        });
+    clock.here(directory.askLeader(0, requests)).onComplete(done -> {
+      underWay--;
+      for (int i = 0; i < batch.size(); i++) {
+        batch.get(i).answer.complete(done.succeeded() ? done.result().get(i) : null, done.cause());
+      }
+      send();
+    });
   }
 
   @Override

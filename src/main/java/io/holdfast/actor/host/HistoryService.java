@@ -19,7 +19,6 @@ import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.TurnPage;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;
@@ -84,14 +83,13 @@ final class HistoryService {
   }
 
   private Future<TurnPage> changes(int partition, HistoryQuery query) {
-    return PeerFeature.HISTORY.required(read(partition, new ReadHistory(JavaValues.toValue(query))))
+    return read(partition, new ReadHistory(JavaValues.toValue(query)))
         .map(page -> TurnPage.of(JavaValues.toJava(page, HistoryPage.class)));
   }
 
-  /** A leader of version 0.5 tells only the changes of states and entries. */
   private Future<TurnPage> turns(int partition, HistoryQuery query) {
-    return PeerFeature.TURNS.orElse(read(partition, new ReadTurns(JavaValues.toValue(query)))
-        .map(page -> JavaValues.toJava(page, TurnPage.class)), () -> changes(partition, query));
+    return read(partition, new ReadTurns(JavaValues.toValue(query)))
+        .map(page -> JavaValues.toJava(page, TurnPage.class));
   }
 
   private Future<Value> read(int partition, Message<Value> request) {

@@ -13,7 +13,6 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.model.Call;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +86,7 @@ final class Migrations {
     if (to.orElse(1L) < 1) {
       throw new BadArguments("versions start at 1; leave 'to' out for the version of the class");
     }
-    return PeerFeature.MIGRATIONS.required(directory.askLeader(0, new BeginMigration(type, to.orElse(0L))));
+    return directory.askLeader(0, new BeginMigration(type, to.orElse(0L)));
   }
 
   /** A host that this one takes for gone may still lead a partition, and would not hear of the decision. */
@@ -101,7 +100,7 @@ final class Migrations {
         throw new Unavailable("the migration has not begun: " + schemas.refusal());
       }
       long stored = ActorMigration.versionToStore(type, to, running);
-      List<Long> downgraders = stored == 0 || !schemas.canStoreDowngraders() ? List.of() : running.stream()
+      List<Long> downgraders = stored == 0 ? List.of() : running.stream()
           .filter(one -> one.version() > stored).map(ClassVersion::fingerprint)
           .filter(its -> its != null && its >= 0).distinct().toList();
       begun.merge(type, 1L, Long::sum);
@@ -122,12 +121,11 @@ final class Migrations {
   /** Completes when code that has just started may store values of the type. Callable from any thread. */
   Future<?> admit(String type, Long fingerprint) {
     return clock.ask(() -> directory.askLeader(0, new AdmitCode(type, fingerprint))).transform(answer -> {
-      if (answer.succeeded()) {
-        schemas.adopt(answer.result());
-      } else if (!PeerFeature.CODE_ADMISSION.isLacking(answer.cause())) { // a leader of version 0.5 admits all
+      if (answer.failed()) {
         return Future.failedFuture(new Unavailable("the call had no effect, because this host cannot learn whether the "
             + "rollback of " + type + " goes on (" + answer.cause().getMessage() + "); try again in a moment"));
       }
+      schemas.adopt(answer.result());
       return Future.succeededFuture();
     });
   }

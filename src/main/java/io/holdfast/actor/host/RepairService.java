@@ -75,7 +75,7 @@ final class RepairService {
     }).map(parts -> {
       Set<Integer> listed = parts.stream().flatMap(part -> part.partitions.stream()).collect(Collectors.toSet());
       if (listed.size() < directory.layout().count()) {
-        throw new Unavailable("the failed messages cannot be listed: a leader is missing, or has version 0.3; "
+        throw new Unavailable("the failed messages cannot be listed: a leader is missing; "
             + "'holdfast cluster status' says which");
       }
       return MessagePage.merge(parts.stream().map(Part::page).toList(), query.limit);

@@ -213,15 +213,8 @@ final class SchemaRegistry {
     return refusalOf(led);
   }
 
-  boolean canStoreDowngraders() {
-    LedLog term = led;
-    return term != null && term.journal.protocol() >= TypeSchemas.DOWNGRADERS_PROTOCOL;
-  }
-
   private static String refusalOf(LedLog term) {
-    return term == null ? NO_TERM : term.journal.protocol() < TypeSchemas.PROTOCOL
-        ? "some hosts of the cluster have an earlier version of Holdfast; 'holdfast cluster status' lists them"
-        : term.journal.refusal();
+    return term == null ? NO_TERM : term.journal.refusal();
   }
 
   private TypeSchemas with(TypeSchemas before, Value schema, SchemaBudget budget) {

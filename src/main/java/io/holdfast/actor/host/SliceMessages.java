@@ -13,11 +13,10 @@ import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Slices as hosts send them to each other. Hosts of 0.5 know only unsorted searches, which keep their form. */
+/** Slices as hosts send them to each other. An unsorted search has messages of its own. */
 final class SliceMessages {
   /** Runs a slice at its leader. The reader may be null. */
   interface SliceRunner {
@@ -34,7 +33,7 @@ final class SliceMessages {
   private record SearchStates(Value query) implements Message<Value> {
   }
 
-  /** The same with a {@link StateReader}, which an older leader must not ignore. */
+  /** The same with a {@link StateReader}. */
   @Message.Topic("actors.states-as")
   private record SearchStatesAs(Value query, Value reader) implements Message<Value> {
   }
@@ -73,20 +72,15 @@ final class SliceMessages {
 
   static Future<SliceResult> ask(Directory directory, int partition, SearchSlice slice, StateReader reader) {
     if (slice.unsorted().isEmpty()) {
-      return PeerFeature.SORTED_SEARCH
-          .required(directory.askLeader(partition, new ReadSlice(JavaValues.toValue(slice),
-              JavaValues.toValue(reader)))).map(said -> JavaValues.toJava(said, SliceResult.class));
+      return directory.askLeader(partition, new ReadSlice(JavaValues.toValue(slice), JavaValues.toValue(reader)))
+          .map(said -> JavaValues.toJava(said, SliceResult.class));
     }
     SearchTerms terms = slice.terms();
     Value query = JavaValues.toValue(new StateQuery(terms.type(), terms.names(), terms.where(), slice.from().name(),
         terms.limit(), slice.unsorted().get().isDue(), slice.unsorted().get().isLast()));
     Future<Value> answer = directory.askLeader(partition,
         reader == null ? new SearchStates(query) : new SearchStatesAs(query, JavaValues.toValue(reader)));
-    if (reader != null && reader.fields().isPresent()) { // typed searches are older than readers' versions
-      answer = PeerFeature.READER_VERSIONS.orElse(answer,
-          () -> directory.askLeader(partition, new SearchStates(query)));
-    }
-    return PeerFeature.STATES.required(answer).map(said -> JavaValues.toJava(said, FoundStates.class)).map(found ->
+    return answer.map(said -> JavaValues.toJava(said, FoundStates.class)).map(found ->
         new SliceResult(found.page.states().stream().map(state -> new RankedState("", 0, state)).toList(), "", 0,
             List.of(), found.hasChecked ? 1 : 0, List.of(), 0, found.page.next().map(SlicePlace::behind)));
   }

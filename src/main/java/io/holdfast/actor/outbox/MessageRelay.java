@@ -499,7 +499,7 @@ public final class MessageRelay {
   private void pause(Target target, Attempt first) {
     HoldfastException why = first.failure(); // null if the target has taken it, and the sender could not store that
     target.trouble = why == null || first.isWithdrawn ? null : !first.isFinal() ? why.toString()
-        : "It has failed, and is kept as failed when its sender's class can run and no host has version 0.3. " + why;
+        : "It has failed, and is kept as failed when its sender's class can run. " + why;
     if (!target.isPausing && outboxes.isOpen()) {
       target.isPausing = true;
       loop.after(BACKOFF.pauseMs(target.pauses++), () -> {

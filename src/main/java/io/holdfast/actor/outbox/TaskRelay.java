@@ -431,7 +431,7 @@ final class TaskRelay {
           run.code().throttledTooLong(task.toString(), "its attempts (" + shown + ")", run.rate.rule), null);
     }
     return new Delivery(run.message, null, how.error(), new AttemptFailed(task.number, task.failures, 0, how.pauseMs(),
-        shown, Optional.of(nowMs - usedMs).filter(ms -> outboxes.journal.protocol() >= ActorFact.PROTOCOL_OF_RATES)));
+        shown, Optional.of(nowMs - usedMs)));
   }
 
   /** Returns when a task was made. Empty unless it waits for its rate, here or in that line. */

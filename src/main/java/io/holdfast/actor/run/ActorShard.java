@@ -274,10 +274,6 @@ public final class ActorShard {
       requireMessageFits(call, actor, common);
     }
     if (call.guard() != null) { // its token is a fact
-      if (table.journal.protocol() < ActorFact.PROTOCOL) {
-        throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
-            + "cluster have; 'holdfast cluster status' lists them");
-      }
       actor.requireRoom(() -> !actor.cell.exists());
       actor.store();
     }

@@ -227,21 +227,21 @@ final class Commit {
   }
 
   private void sendChange(List<ChangedEntries> changed) {
-    long number = StateNumbers.ofChange(StateNumbers.sum(home.runtime, data), home.journal().protocol());
+    long number = StateNumbers.sum(home.runtime, data);
     ObjectCall change = StateChanges.call(home, number, data.state(), data.entries().values(), changed);
     commitTraced(send(new MessageSent(0, change, false), null));
     holdNumber(number);
   }
 
   private void holdNumber(long number) {
-    if (data.state() != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_NUMBERS) {
+    if (data.state() != null) {
       home.object().add(new StateNumbered(number));
     }
   }
 
   private void commitTraced(ActorFact fact) {
     home.object().add(fact);
-    if (trace != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES && carriesTrace(fact)) {
+    if (trace != null && carriesTrace(fact)) {
       home.object().add(new Traced(ActorTraces.idOf(fact), trace.parent(), trace.state()));
     }
   }

@@ -7,7 +7,6 @@ import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.IdempotencyKey;
@@ -53,10 +52,6 @@ final class KeyedCall {
 
   /** Gives the first answer, or else nothing when there is room to keep this one. Completes on any thread. */
   Future<Optional<Replay>> lookUp() {
-    if (home.journal().protocol() < ActorFact.PROTOCOL_OF_ANSWERS) {
-      return Future.failedFuture(new Unavailable(call + " did not run: idempotency keys need a later version of "
-          + "Holdfast than some hosts of the cluster have; 'holdfast cluster status' lists them"));
-    }
     long wallMs = home.clock().wallMs();
     return home.data().answers().find(id, wallMs, home.incarnation(), home.entries())
         .compose(own -> own.isPresent() ? Future.succeededFuture(own)

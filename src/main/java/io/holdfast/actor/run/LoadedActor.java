@@ -331,8 +331,7 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public TurnStamp stamp(String operation, Author author) {
-    return journal().protocol() < TurnStamp.PROTOCOL ? null
-        : new TurnStamp(loop.wallMs(), operation, author == null ? Author.UNKNOWN : author);
+    return new TurnStamp(loop.wallMs(), operation, author == null ? Author.UNKNOWN : author);
   }
 
   @Override

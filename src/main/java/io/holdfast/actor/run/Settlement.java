@@ -9,7 +9,6 @@ import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.state.StateChanges;
-import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
@@ -140,8 +139,7 @@ final class Settlement {
   }
 
   private Optional<Fallback> fallbackOf(OutcomeExpected one) {
-    return home.journal().protocol() < ActorFact.PROTOCOL_OF_FALLBACKS ? Optional.empty()
-        : UnreadableResults.fallbackOf(data.message(one.number()), one);
+    return UnreadableResults.fallbackOf(data.message(one.number()), one);
   }
 
   /** Replaces an outcome that no code can read by the call of {@code orElse}, unless it was dropped meanwhile. */
@@ -153,13 +151,18 @@ final class Settlement {
   private boolean refused(MessageSent message, HoldfastException error, OutcomeExpected expected) {
     MessageDelivered end = new MessageDelivered(message.number(), Optional.of(ActorFact.shown(error)));
     if (message.call().op().equals(Refusal.NOTICE)) {
-      return keep(Refusal.inNotice(message.call(), error), end, Refusal.expectedIn(message));
+      keep(Refusal.inNotice(message.call(), error), end, Refusal.expectedIn(message));
+      return true;
     } else if (StateChanges.isOne(message.call(), home.name(), home.actorClass())) {
-      return keep(Refusal.of(message, error), end, expected);
+      keep(Refusal.of(message, error), end, expected);
+      return true;
     }
     return withHandler((activation, turn) -> {
       Refusal unhandled = tell(activation, turn, Refusal.of(message, error), error, expected, List.of(end));
-      return unhandled == null || keep(unhandled, end, expected);
+      if (unhandled != null) {
+        keep(unhandled, end, expected);
+      }
+      return true;
     });
   }
 
@@ -174,16 +177,8 @@ final class Settlement {
     withHandler((activation, turn) -> {
       commit.add(List.of(afterTurn(due)));
       Refusal unhandled = tell(activation, turn, refusal, failure, null, List.of());
-      if (unhandled != null && keepsFailures()) {
+      if (unhandled != null) {
         keep(unhandled, home.newToken(), !call.hasFailedBefore());
-      } else if (unhandled != null) {
-        if (due.everyMs() == 0) {
-          long againMs = home.clock().wallMs() + ActorCounts.LONGEST_RETRY_MS;
-          commit.add(List.of(new ReminderSet(due.name(), againMs, 0, due.op(), due.args())));
-        }
-        home.failed(unhandled.sentence(home.name()));
-        home.warn(due.op(), unhandled.sentence(home.name()) + ". The reminder comes again: it cannot be kept as "
-            + "failed while a host has version 0.3", unhandled.stack());
       }
       return true;
     });
@@ -229,20 +224,12 @@ final class Settlement {
     return null;
   }
 
-  private boolean keepsFailures() {
-    return home.journal().protocol() >= ActorFact.PROTOCOL_OF_FAILURES;
-  }
-
-  private boolean keep(Refusal refusal, MessageDelivered end, OutcomeExpected expected) {
-    if (!keepsFailures()) {
-      return false;
-    }
+  private void keep(Refusal refusal, MessageDelivered end, OutcomeExpected expected) {
     commit.add(List.of(end));
     keep(refusal, end.number(), expected == null || expected.task().isEmpty());
     if (expected != null) { // for the operator's retry
       commit.add(List.of(expected));
     }
-    return true;
   }
 
   /**

@@ -279,7 +279,7 @@ public final class ActorRevert {
 
   private Future<List<ActorFact>> store(StoredValues values) {
     List<ActorFact> facts = home.data().state() != null ? StateEdit.factsOfState(home, values)
-        : new ArrayList<>(List.of(values.state().with(values.sorted(), home.journal().protocol())));
+        : new ArrayList<>(List.of(values.state().with(values.sorted())));
     EntryEffects entries = new EntryEffects(home, null, values.state().version(), false);
     for (ChangedEntries some : asked.entries()) {
       if (some.cleared()) {

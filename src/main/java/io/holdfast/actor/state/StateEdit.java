@@ -67,7 +67,7 @@ public record StateEdit(List<ActorFact> facts, Value result) {
     StateSet stored = home.data().state();
     List<ActorFact> facts = new ArrayList<>();
     if (values.state().version() != stored.version() || !isSame(values.state().state(), stored.state())) {
-      facts.add(values.state().with(values.sorted(), home.journal().protocol()));
+      facts.add(values.state().with(values.sorted()));
     }
     return facts;
   }

@@ -55,9 +55,9 @@ public sealed interface ActorFact {
       return fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers() : null;
     }
 
-    /** Returns the fact that sets this state in a log of that protocol. */
-    public ActorFact with(SortedParts sorted, int protocol) {
-      return sorted.equals(SortedParts.NONE) || protocol < PROTOCOL_OF_SORTING ? this
+    /** Returns the fact that sets this state. */
+    public ActorFact with(SortedParts sorted) {
+      return sorted.equals(SortedParts.NONE) ? this
           : new SortedStateSet(version, state, sorted.natural(), sorted.compared());
     }
   }

@@ -76,14 +76,6 @@ public final class StateNumbers {
     return actor.incarnation() + actor.factNumber() + data.outbox().size();
   }
 
-  /**
-   * Returns the number of a state that has just changed, and whose change is about to be sent. A log of version 0.3
-   * cannot hold a number. There it has to be the sum with that message, which is one fact and one item of the outbox.
-   */
-  public static long ofChange(long sum, int protocol) {
-    return protocol >= ActorFact.PROTOCOL_OF_NUMBERS ? sum : sum + 2;
-  }
-
   /** No state of an actor with so many facts has a higher number. */
   static long bound(long incarnation, long facts) {
     return incarnation + facts + Math.min(facts, BEYOND_ANY_OUTBOX); // after an import, the count is huge

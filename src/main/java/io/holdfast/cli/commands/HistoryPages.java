@@ -9,7 +9,6 @@ import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
-import io.holdfast.host.HostOperations.ClusterTime;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.server.settings.Terminal;
@@ -82,9 +81,8 @@ final class HistoryPages {
 
   /** Returns the cluster's clock, which has dated the changes. */
   static LongSupplier clockOf(HostOperations host) {
-    long ownMs = System.currentTimeMillis();
     try {
-      long beganMs = ClusterClock.read(host).map(ClusterTime::timeMs).orElse(ownMs);
+      long beganMs = ClusterClock.read(host).timeMs();
       long beganNanos = System.nanoTime();
       return () -> beganMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
     } catch (Unavailable noLeader) { // other partitions may still have theirs

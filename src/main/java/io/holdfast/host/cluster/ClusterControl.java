@@ -16,7 +16,6 @@ import io.holdfast.journal.write.ReplicatedLog.Voter;
 import io.holdfast.overview.LostNode;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,11 +104,6 @@ public final class ClusterControl {
   /** Where this node is in the cluster, as host:port. */
   public String address() {
     return peers.self().address();
-  }
-
-  /** Whether another host that may have objects is too old for this feature. */
-  public boolean hasHostWithout(PeerFeature feature) {
-    return !peers.those(peer -> peer.objects() && !feature.isIn(peer.protocol())).isEmpty();
   }
 
   /** Whether another host admits users. */

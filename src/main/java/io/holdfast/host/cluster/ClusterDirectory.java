@@ -218,7 +218,7 @@ public final class ClusterDirectory implements Directory {
       return Optional.of("it has not caught up with " + cores.describe(incomplete));
     }
     cores.caughtUp();
-    boolean movesNothing = cores.hasFormerBalancer() || !layout().founders().isEmpty() && peers.hasWaitedLongEnough();
+    boolean movesNothing = !layout().founders().isEmpty() && peers.hasWaitedLongEnough();
     List<Integer> coming = movesNothing ? List.of() : balancer.placement().comingTo(peers.self().voter());
     return coming.isEmpty() ? Optional.empty() : Optional.of("it is about to get copies of the partitions " + coming);
   }
@@ -439,14 +439,7 @@ public final class ClusterDirectory implements Directory {
   }
 
   private void receive(NodeCall call) {
-    PartitionCore core = cores.of(call.target().name());
-    Peer from = core.index == 0 ? null : peers.all().get(call.from());
-    if (from != null && from.protocol() < PartitionLayout.PROTOCOL) {
-      call.fail(new Unavailable(call + " did not run: its object is in partition " + core.index + ", and version "
-          + from.version() + " knows no partitions; upgrade the node that makes the call"));
-    } else {
-      core.receive(call);
-    }
+    cores.of(call.target().name()).receive(call);
   }
 
   @Override

@@ -199,11 +199,6 @@ final class Division {
       throw new BadArguments("a cluster has 1 to " + PartitionLayout.MOST_PARTITIONS + " partitions, not " + count);
     } else if (log == null) {
       throw new BadArguments("this cluster keeps its objects in memory, and has no log to divide");
-    } else if (!peers.those(peer -> peer.protocol() < PartitionLayout.PROTOCOL).isEmpty()) {
-      throw new BadArguments("some nodes run a version without partitions; 'holdfast cluster status' lists them. "
-          + "Upgrade them first");
-    } else if (log.protocol() < PartitionLayout.PROTOCOL) {
-      throw new Unavailable("a host that votes is away, and may run a version without partitions; start or remove it");
     }
   }
 

@@ -128,21 +128,9 @@ final class Founding {
     } else if (expected > 0 && peers.haveMet()) {
       Founders founders = new Founders(leadership.nodeId(), hosts(), members.seeds(), expected);
       founders.whoIsMissing().ifPresent(this::warn);
-      if (founders.areThere() && members.hasSearchedAll()) {
-        found(founders);
-      }
-    }
-  }
-
-  private void found(Founders founders) {
-    Map<String, Peer> hosts = hosts();
-    if (hosts.values().stream().noneMatch(host -> host.canVote() && !host.consents())) {
-      if (founders.proposer().equals(leadership.nodeId())) {
+      if (founders.areThere() && members.hasSearchedAll() && founders.proposer().equals(leadership.nodeId())) {
         step(() -> propose(founders.first()).compose(this::begin));
       }
-    } else if (members.nodes().stream().filter(node -> hosts.containsKey(node) && hosts.get(node).canVote())
-        .findFirst().equals(Optional.of(leadership.nodeId()))) { // versions 0.2 and 0.3 leave it to the oldest member
-      step(() -> begin(new Consent("", "", newCluster(), votersOf(founders.first()))));
     }
   }
 

@@ -16,7 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record HostClasses(Map<String, ClassRevision> actors, Map<String, ClassRevision> objects, List<String> missed) {
-  /** Of a version that does not say them. It neither lacks nor offers any. */
+  /** Of a node that does not say them. It neither lacks nor offers any. */
   static final HostClasses UNKNOWN = new HostClasses(Map.of(), Map.of(), List.of());
 
   static HostClasses of(Value said) {

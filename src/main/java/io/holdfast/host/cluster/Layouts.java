@@ -69,9 +69,9 @@ final class Layouts {
     }
   }
 
-  /** Tells all nodes that can read it. */
+  /** Tells all nodes. */
   void publish() {
-    peers.those(peer -> peer.protocol() >= PartitionLayout.PROTOCOL).forEach(this::exchange);
+    peers.others().forEach(this::exchange);
   }
 
   private Future<?> exchange(String node) {

@@ -70,7 +70,7 @@ final class MemoryPlaces implements MoveRoutes {
       return;
     }
     List<String> others = peers.those(said -> peers.hasElections() ? said.canVote()
-        : said.phase() != Peer.HostPhase.UNKNOWN && said.follows(core.leadership.nodeId(), 0));
+        : said.follows(core.leadership.nodeId(), 0));
     List<?> news = List.of(node.local().objects().changes(), others, led);
     if (!news.equals(told)) {
       told = news;
@@ -133,13 +133,6 @@ final class MemoryPlaces implements MoveRoutes {
     List<String> hosts = new ArrayList<>(node.oldest().candidates());
     Collections.reverse(hosts); // in a rolling restart, the youngest is the last to stop
     return hosts;
-  }
-
-  @Override
-  public Optional<String> obstacle() {
-    return peers.those(said -> said.phase() == Peer.HostPhase.UNKNOWN).stream().findFirst().map(peers.all()::get)
-        .map(old -> "nothing can be handed over while the node at " + old.address() + " has version " + old.version()
-            + "; upgrade all nodes to 0.8 or later");
   }
 
   @Override

@@ -20,13 +20,15 @@ public record NodeTraits(Map<String, String> attributes) {
   /** The check by which nodes show that their cluster has no log. */
   public static final String KIND = "kind of cluster";
   public static final String SECRET = "cluster secret";
+  static final String VERSION_RULE = "this version needs " + Protocol.LEAST_RELEASE + " or later on all nodes; stop "
+      + "all of them, and start them again with one version";
   private static final String NAME = "cluster name";
   private static final String VERSION = "version of Holdfast";
   private static final String CHECK = "holdfast.check.";
   private static final String ACCEPTS = "holdfast.accepts.";
   private static final String PROTOCOL = "holdfast.protocol";
   private static final String LEAST_PROTOCOL = "holdfast.protocol.least";
-  private static final String LINKS = "holdfast.links";
+  private static final String LINKS = "holdfast.links"; // only hosts of 0.9 read it
   private static final String LINKS_ONLY = "holdfast.links.only";
 
   /** Those of this node. */
@@ -69,11 +71,6 @@ public record NodeTraits(Map<String, String> attributes) {
     return attributes.containsKey(key(CHECK, KIND));
   }
 
-  /** Whether it has version 0.2 or 0.3, which only the event bus reaches. */
-  public boolean lacksLinks() {
-    return !isPlain() && !attributes.containsKey(LINKS);
-  }
-
   /** What one of the two does not accept of the other. With another secret all is different, so that comes first. */
   public Optional<String> difference(NodeTraits other) {
     return Stream.concat(Stream.of(SECRET), checks()).filter(what -> differs(other, what)).findFirst()
@@ -83,9 +80,15 @@ public record NodeTraits(Map<String, String> attributes) {
 
   /** What a node says that does not belong to the one at that address. @param difference as in "it has another …" */
   public static String refusal(String address, String difference) {
-    return "the host at " + address + " has another " + difference + "; start this one with the same, or "
-        + (difference.equals(VERSION) ? "stop all hosts before you start them with another"
-            : "let it join other hosts");
+    return "the host at " + address + " has another " + difference
+        + (difference.equals(VERSION) ? ", and " + VERSION_RULE
+            : "; start this one with the same, or let it join other hosts");
+  }
+
+  /** What a node logs about one that does not belong to it. */
+  public static String warning(Object address, String difference) {
+    return "refused the host at " + address + ": it has another " + difference
+        + (difference.equals(VERSION) ? ", and " + VERSION_RULE : "");
   }
 
   private Stream<String> checks() {
@@ -103,7 +106,7 @@ public record NodeTraits(Map<String, String> attributes) {
     return List.of(attributes.getOrDefault(key(ACCEPTS, what), "").split(" ")).contains(fingerprint);
   }
 
-  /** The first hosts did not say it. */
+  /** A node that does not say it fits no other. */
   private Protocol protocol() {
     return new Protocol(Integer.parseInt(attributes.getOrDefault(PROTOCOL, "1")),
         Integer.parseInt(attributes.getOrDefault(LEAST_PROTOCOL, "1")));

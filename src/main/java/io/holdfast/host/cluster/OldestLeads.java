@@ -119,9 +119,6 @@ final class OldestLeads {
   private boolean prevails(String rival, boolean isOlder) {
     HostPhase its = peers.all().get(rival).phase();
     int lead = followersOf(rival) - followersOf(nodeId);
-    if (!peers.those(said -> said.phase() == HostPhase.UNKNOWN).isEmpty()) { // version 0.7 knows only this rule
-      return isOlder;
-    }
     return lead != 0 ? lead > 0 : its != peers.phase() ? peers.phase() == HostPhase.RESUMED : isOlder;
   }
 

@@ -104,12 +104,6 @@ final class PartitionCores implements Peers.Own {
         .collect(Collectors.joining(", ", "", partitions.size() > MOST_DESCRIBED ? " and others" : ""));
   }
 
-  /** Whether a version leads partition 0 that knows neither of classes, nor of hosts that stand in. */
-  boolean hasFormerBalancer() {
-    return Optional.ofNullable(first().leadership.leader()).map(node.peers().all()::get)
-        .filter(leader -> leader.classes() == HostClasses.UNKNOWN).isPresent();
-  }
-
   /** Says how far this host has read its copies; empty if it has nothing to read now. */
   Optional<String> progress() {
     double percent = all.stream().flatMapToInt(core -> core.copy.percentRead().stream()).average().orElse(100);
@@ -182,8 +176,7 @@ final class PartitionCores implements Peers.Own {
           : new Share(0, true, false, false, false, List.of(), List.of());
     }
     return new Share(layout.version(), true, all.stream().noneMatch(core -> core.copy.isChanging()),
-        takesWork() && !(hasFormerBalancer() && node.classes().isOutdone()), // it would give this host leads
-        node.local().objects().services().shortOfMemory().getAsBoolean(),
+        takesWork(), node.local().objects().services().shortOfMemory().getAsBoolean(),
         all.stream().filter(core -> receiver.equals(core.leadership.leader())).map(core -> core.index).toList(),
         all.stream().flatMap(core -> core.described().stream()).toList());
   }

@@ -29,7 +29,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param written that in which its log is written; 0 if it has none
  * @param owner the node that it takes for the owner of the objects; empty if it knows none
  * @param problem why it cannot keep a copy of the objects now; empty if it can, or has none
- * @param consents whether it takes part in {@link Founding}, and takes links: false for voters of 0.2 and 0.3
  * @param takesWork whether it has caught up after its start, and is not about to stop
  * @param standsIn whether it may take the place of a host that is away: it is starting, and is no known spare
  * @param share its part in the other partitions; all else is about partition 0
@@ -41,12 +40,11 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
-    boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
+    boolean takesWork, boolean standsIn, HostClasses classes, Share share,
     Optional<Boolean> checksUsers, Map<String, RecipeOffer> offers, HostPhase phase, StopStage stop,
     List<String> failing) {
   /** Where a node is in its life. */
   public enum HostPhase {
-    /** It has version 0.7 or earlier, and neither hands objects over nor takes any. */
     UNKNOWN,
     SERVING,
     /** It was paused a moment ago, so the others may have gone on without it. */
@@ -55,8 +53,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     LEAVING;
 
     static HostPhase of(Value said) {
-      return said == null ? UNKNOWN
-          : Stream.of(values()).filter(each -> Value.of(each.name()).equals(said)).findAny().orElse(SERVING);
+      return Stream.of(values()).filter(each -> Value.of(each.name()).equals(said)).findAny().orElse(SERVING);
     }
   }
 
@@ -67,19 +64,23 @@ public record Peer(boolean objects, String voter, String host, int port, String 
   }
 
   static Peer of(DictValue said) {
-    Share share = Share.of(said.entries().get(Value.of("share")));
-    Value takesWork = said.entries().getOrDefault(Value.of("takes_work"),
-        Value.of(share == Share.NONE || share.takesWork())); // versions 0.2 and 0.3 do not say it
     return new Peer(said.get("objects").equals(Value.of(true)), text(said.get("voter")), text(said.get("host")),
         (int) ((IntValue) said.get("port")).value(), text(said.get("cluster")),
         said.get("has_voted").equals(Value.of(true)), (int) ((IntValue) said.get("expected")).value(),
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
-        Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
-        Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share,
-        Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth),
+        said.get("takes_work").truth(), said.get("stands_in").truth(), HostClasses.of(said.get("classes")),
+        Share.of(said.get("share")),
+        Optional.of(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth),
         offersIn(said.get("offers")), HostPhase.of(said.get("phase")), StopStage.of(said.get("stop")),
-        said.get("failing") == null ? List.of() : List.of(JavaValues.toJava(said.get("failing"), String[].class)));
+        List.of(JavaValues.toJava(said.get("failing"), String[].class)));
+  }
+
+  /** Why the node that has said this cannot work beside this one; empty if it can. Read nothing else before this. */
+  static Optional<String> tooOld(DictValue said) {
+    return ((IntValue) said.get("protocol")).value() >= Protocol.OWN.least() ? Optional.empty()
+        : Optional.of("the node at " + text(said.get("address")) + " has version " + text(said.get("version")) + ", "
+            + "and " + NodeTraits.VERSION_RULE);
   }
 
   private static Map<String, RecipeOffer> offersIn(Value said) {
@@ -104,7 +105,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
 
   /** The same without all that only a node with the cluster's secret may say. */
   Peer asGuest() {
-    return new Peer(objects, "", "", 0, "", false, 0, address, version, protocol, 0, owner, "", false, false, false,
+    return new Peer(objects, "", "", 0, "", false, 0, address, version, protocol, 0, owner, "", false, false,
         HostClasses.UNKNOWN, new Share(share.layout(), false, true, false, false, share.follows(), List.of()),
         Optional.empty(), Map.of(), phase, StopStage.NONE, List.of());
   }
@@ -122,7 +123,8 @@ public record Peer(boolean objects, String voter, String host, int port, String 
   DictValue toValue() {
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
-        "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
+        "written", written, "owner", owner, "problem", problem, "takes_work", takesWork,
+        "consents", canVote(), // only hosts of 0.9 read it, and make no link without it
         "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
         "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers),
         "phase", phase.name(), "stop", stop.name(), "failing", Value.from(failing));

@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.link.Message;
@@ -105,6 +106,7 @@ final class Peers {
   private final Set<String> asked = new HashSet<>();
   private final Set<String> otherClusters = new HashSet<>(); // those that this host has warned of
   private final Map<String, Boolean> stopped = Collections.synchronizedMap(new LruMap<>(MOST_STOPPED));
+  private final Map<String, Boolean> warnedOfAge = new LruMap<>(MOST_STOPPED);
   private final Listener listener;
   private final Supplier<Own> own;
   private volatile int looks;
@@ -121,9 +123,9 @@ final class Peers {
   private record Hello(DictValue peer) implements Message<DictValue> {
   }
 
-  /** @param lastCall see {@link NodeLink#lastCallOf}; null from 0.7 */
+  /** @param lastCall see {@link NodeLink#lastCallOf} */
   @Message.Topic("node.goodbye")
-  private record Goodbye(Long lastCall) implements Message<Void> {
+  private record Goodbye(long lastCall) implements Message<Void> {
   }
 
   Peers(Leadership leadership, NodeLink link, Membership members, HostOptions options, ReplicatedLog log,
@@ -139,7 +141,7 @@ final class Peers {
     nodeId = leadership.nodeId();
     link.answer(Goodbye.class, Message.notice((from, said) -> {
       stopped.put(from, true);
-      if (said.lastCall != null && said.lastCall > 0) {
+      if (said.lastCall > 0) {
         link.runsNoCallAfter(from, said.lastCall);
       }
       clock.run(() -> left(from)); // after this answer
@@ -148,8 +150,7 @@ final class Peers {
       if (leadership.role() instanceof Role.Stopped) {
         return Future.failedFuture(new Unavailable("this node has left the cluster"));
       }
-      met(from, Peer.of(said.peer));
-      return Future.succeededFuture(self(from).toValue());
+      return read(from, said.peer).map(peer -> met(from, peer)).map(peer -> self(from).toValue());
     });
   }
 
@@ -263,7 +264,22 @@ final class Peers {
 
   /** Asks the node what it is now. */
   Future<Peer> hello(String node) {
-    return link.ask(node, new Hello(self(node).toValue())).map(said -> met(node, Peer.of(said)));
+    return link.ask(node, new Hello(self(node).toValue())).compose(said -> read(node, said))
+        .map(said -> met(node, said));
+  }
+
+  /** Nodes without a secret have shown no {@link NodeTraits}, so only their greeting tells their version. */
+  private Future<Peer> read(String node, DictValue said) {
+    Optional<String> why = Peer.tooOld(said);
+    if (why.isEmpty()) {
+      return Future.succeededFuture(Peer.of(said));
+    } else if (warnedOfAge.put(node, true) == null) {
+      logger.warn("refused a node: {}", why.get());
+    }
+    if (!link.isGuest(node) && said.get("objects").truth()) { // two groups of hosts would each have their own objects
+      refusal = why.get();
+    }
+    return Future.failedFuture(new Denied(why.get()));
   }
 
   /** Returns what it has said. */
@@ -295,7 +311,7 @@ final class Peers {
     if (log != null && said.canVote()) {
       log.found(said.voter(), said.host(), said.port(), isNew);
     }
-    if (said.consents()) { // earlier versions take no links
+    if (said.canVote()) {
       members.met(said.voter(), said.host(), said.port());
     }
     listener.met(node, said, isNew);
@@ -407,11 +423,11 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers(), phase(),
+            false, false, HostClasses.UNKNOWN, share, options.getChecksUsers(), own.get().offers(), phase(),
             StopStage.NONE, List.of())
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share,
+            problem().orElse(""), own.get().takesWork(), standsIn(share), own.get().classes(), share,
             options.getChecksUsers(), own.get().offers(), Peer.HostPhase.SERVING, own.get().stopStage(),
             own.get().failingTypes());
   }

@@ -77,10 +77,10 @@ final class Succession {
   /**
    * The sender was elected. Gives the names of the objects in the memory of the receiver.
    *
-   * @param isLate whether it has led for a while, and only meets the receiver now; null before version 0.8
+   * @param isLate whether it has led for a while, and only meets the receiver now
    */
   @Message.Topic("owner")
-  private record Leads(long term, String cluster, Boolean isLate) implements Message<List<String>> {
+  private record Leads(long term, String cluster, boolean isLate) implements Message<List<String>> {
   }
 
   /** @param whence as the text of {@link #lastTakeover} */
@@ -209,7 +209,7 @@ final class Succession {
   void met(String node, Peer said, boolean isNew) {
     if (leadership.keeping() != null && knowsPartition(said)
         && (isNew || !said.follows(leadership.nodeId(), leadership.partition()))) {
-      introduce(node, latestTerm, true); // version 0.2 may have announced a later term than the log's
+      introduce(node, latestTerm, true);
     }
   }
 
@@ -346,7 +346,7 @@ final class Succession {
   /** Without a log, two leaders that meet settle between them which one stays. Their followers wait for that. */
   private boolean staysWithLeader(String rival, Leads said) {
     String own = leadership.leader();
-    return said.cluster.equals(NO_LOG) && said.isLate != null && own != null && !own.equals(rival)
+    return said.cluster.equals(NO_LOG) && own != null && !own.equals(rival)
         && peers.claimants().contains(own) && (said.isLate || !peers.all().containsKey(rival));
   }
 

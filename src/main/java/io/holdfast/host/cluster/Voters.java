@@ -170,7 +170,7 @@ final class Voters {
       return Future.succeededFuture();
     }
     return askToVote(node, copy.log().cluster(), List.of()).compose(name -> {
-      voters.add(name != null ? name : said.voter()); // version 0.2 does not say it
+      voters.add(name);
       return setVoters(voters);
     });
   }

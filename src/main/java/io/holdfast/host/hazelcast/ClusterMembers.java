@@ -33,7 +33,6 @@ public final class ClusterMembers implements Membership {
   private final String address;
   private volatile List<String> nodes = List.of();
   private volatile Optional<String> refusal = Optional.empty();
-  private volatile boolean hasFormer;
   private volatile UUID listening;
 
   public ClusterMembers(Vertx vertx, HazelcastInstance hazelcast) {
@@ -55,8 +54,8 @@ public final class ClusterMembers implements Membership {
     MembershipAdapter listener = new MembershipAdapter() {
       @Override
       public void memberAdded(MembershipEvent event) {
-        difference(event.getMember()).ifPresent(other -> log.warn("refused the host at {}: it has another {}",
-            event.getMember().getAddress(), other));
+        difference(event.getMember())
+            .ifPresent(other -> log.warn(NodeTraits.warning(event.getMember().getAddress(), other)));
         refresh();
         changed.run();
       }
@@ -89,13 +88,6 @@ public final class ClusterMembers implements Membership {
     nodes = hazelcast.getCluster().getMembers().stream().filter(member -> difference(member).isEmpty())
         .map(member -> member.getAttribute(NODE_ID)).filter(Objects::nonNull).toList();
     refusal = refusalByOlder();
-    hasFormer = hazelcast.getCluster().getMembers().stream()
-        .anyMatch(member -> difference(member).isEmpty() && traits(member).lacksLinks());
-  }
-
-  /** Whether a member has version 0.2 or 0.3. */
-  public boolean hasFormer() {
-    return hasFormer;
   }
 
   @Override

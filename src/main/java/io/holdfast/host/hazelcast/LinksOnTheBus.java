@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The manager of vertx-hazelcast, with all that protects hosts from its stalls while they talk on the event bus. Hosts
- * of versions 0.2 and 0.3 have no other way. Two nodes without a log use it for the objects in their memory.
+ * The manager of vertx-hazelcast, with all that protects hosts from its stalls while they talk on the event bus. Two
+ * nodes without a log use it for the objects in their memory.
  *
  * <p>It asks Hazelcast for the link of a node, {@code holdfast.host.<nodeId>}, only until it has found it once: a link
  * never moves. A node whose entries Hazelcast has not stored is reached at the port that it has announced as a member.

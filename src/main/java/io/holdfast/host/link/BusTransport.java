@@ -81,7 +81,7 @@ public final class BusTransport implements Transport {
         e instanceof ConnectException && !(e instanceof ConnectTimeoutException) ? new Refused(e.getMessage()) : e));
   }
 
-  /** Completes when the node has got all that was sent before. Hosts of versions 0.2 and 0.3 do not answer. */
+  /** Completes when the node has got all that was sent before. */
   public Future<Void> flush(String node) {
     return bus.request(prefix + node, Buffer.buffer(), fromHere).mapEmpty();
   }

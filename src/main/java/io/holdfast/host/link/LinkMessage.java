@@ -48,7 +48,7 @@ import java.util.function.Consumer;
  */
 final class LinkMessage {
   static final String CALL = "call";
-  /** A call with an idempotency key. A host of 0.4 would ignore the key in a {@link #CALL}, but refuses this type. */
+  /** A call with an idempotency key. */
   private static final String KEYED_CALL = "keyed_call";
   /** The answer that follows is that of an earlier call with the same idempotency key. */
   static final String REPLAY = "replay";

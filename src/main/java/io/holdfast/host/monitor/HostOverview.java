@@ -38,7 +38,6 @@ import io.holdfast.overview.Pause;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -334,15 +333,8 @@ public final class HostOverview {
 
   /** What operators have paused, as far as this host knows. */
   public List<Pause> pauses() {
-    String warning = hasHostWithoutPauses() ? " A host with an earlier version ignores this; upgrade it." : "";
     return pauses.current().names().stream()
-        .map(each -> Pause.of(each.name(), Math.max(0, clock.wallMs() - each.wallMs())))
-        .map(each -> new Pause(each.name(), each.sinceMs(), each.text() + warning)).toList();
-  }
-
-  /** Such a host can even join during a pause, if it has no log. */
-  public boolean hasHostWithoutPauses() {
-    return cluster().filter(cluster -> cluster.hasHostWithout(PeerFeature.PAUSES)).isPresent();
+        .map(each -> Pause.of(each.name(), Math.max(0, clock.wallMs() - each.wallMs()))).toList();
   }
 
   /** Which objects these nodes cannot run for want of the right class. None of a node that does not say. */

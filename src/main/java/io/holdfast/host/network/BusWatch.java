@@ -30,7 +30,7 @@ final class BusWatch {
       boolean isNews = problem.isEmpty();
       problem = Optional.of("Hazelcast does not work at this host: " + trouble.get() + ". Objects and their clients "
           + "do not need it. Until it works, your own event-bus messages may not reach other nodes; nor are plain "
-          + "Vert.x nodes and hosts of versions 0.2 and 0.3 found, and nodes without a vote do not find each other. "
+          + "Vert.x nodes found, and nodes without a vote do not find each other. "
           + "Check that the port of --cluster is open between the hosts.");
       if (isNews) {
         log.warn("{}", problem.get());

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How a node with a secret finds and reaches the others: on its {@link Links}, and on the event bus if there is no
- * link. That is so for hosts of versions 0.2 and 0.3, for two nodes of which neither has a log, and for a moment when
- * Hazelcast has found a voter that no address led to. Runs on the core's thread, but for what the interfaces allow.
+ * link. That is so for two nodes of which neither has a log, and for a moment when Hazelcast has found a voter that no
+ * address led to. Runs on the core's thread, but for what the interfaces allow.
  *
  * <p>On a Vert.x instance that the application has made, a node has only its links. That event bus does not know the
  * cluster's secret, so it carries nothing between hosts but the addresses of {@link BusDiscovery}. Its nodes without
@@ -180,7 +180,7 @@ public final class ClusterNetwork implements Transport {
   }
 
   private void tick() {
-    links.tick(members != null && members.hasFormer());
+    links.tick();
     otherCluster = links.otherCluster();
     if (hazelcast != null) {
       watchHazelcast();
@@ -195,8 +195,7 @@ public final class ClusterNetwork implements Transport {
   }
 
   private void watchHazelcast() {
-    if (++ticks >= (links.isAlone() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null
-        || links.hasHeardOfFormer()) {
+    if (++ticks >= (links.isAlone() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null) {
       hazelcast.begin();
     }
     List<String> found = members == null ? List.of() : members.nodes();
@@ -306,10 +305,10 @@ public final class ClusterNetwork implements Transport {
     @Override
     public boolean hasSearched() {
       return links != null && links.hasTriedAll()
-          && (hazelcast == null || members != null || !hazelcast.joined().succeeded() && !links.hasHeardOfFormer());
+          && (hazelcast == null || members != null || !hazelcast.joined().succeeded());
     }
 
-    /** A host that has not answered may have another port for its log, or an earlier version. */
+    /** A host that has not answered may have another port for its log. */
     @Override
     public boolean hasSearchedAll() {
       if (hazelcast == null) {

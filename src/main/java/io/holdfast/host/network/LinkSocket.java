@@ -27,7 +27,7 @@ import javax.net.ssl.SSLException;
  *
  * <ol>
  * <li>The dialer sends {@code HFL1} and, in 2 bytes, the {@code --cluster} port of the host that it wants; 0 for any.
- *     Raft's connections begin with TLS, so the first byte tells the two apart. Versions 0.2 and 0.3 close here.
+ *     Raft's connections begin with TLS, so the first byte tells the two apart.
  * <li>The other answers {@code HFA1} and, in 8 bytes, for how many milliseconds it has run. Of two hosts with different
  *     secrets, the younger gives up.
  * <li>TLS 1.3 begins, with the cluster's certificate on both sides.

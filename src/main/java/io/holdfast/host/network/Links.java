@@ -54,16 +54,15 @@ final class Links implements LinkSocket.SocketEvents {
     void received(String node, Buffer message);
   }
 
-  /** What a node tells others. @param hasFormer whether it has met nodes of version 0.2 or 0.3 */
-  private record Known(List<String> voters, boolean hasFormer) {
+  /** What a node tells others. */
+  private record Known(List<String> voters) {
     static Known read(Buffer frame) {
       JsonObject json = frame.toJsonObject();
-      return new Known(json.getJsonArray("voters").stream().map(String.class::cast).toList(),
-          json.getBoolean("former"));
+      return new Known(json.getJsonArray("voters").stream().map(String.class::cast).toList());
     }
 
     Buffer write() {
-      return JsonObject.of("voters", new JsonArray(voters), "former", hasFormer).toBuffer();
+      return JsonObject.of("voters", new JsonArray(voters), "former", false).toBuffer(); // 0.9 needs that field
     }
   }
 
@@ -83,7 +82,7 @@ final class Links implements LinkSocket.SocketEvents {
   /** By runs. A host that was paused for long sends again what it takes for lost. */
   private final Map<String, Long> receivedBefore = new LruMap<>(MOST_REMEMBERED);
   private final Map<String, Boolean> warned = new LruMap<>(MOST_STRANGERS);
-  private Known told = new Known(List.of(), false);
+  private Known told = new Known(List.of());
   private long numbers;
   private int ticks;
   private boolean isClosed;
@@ -121,8 +120,8 @@ final class Links implements LinkSocket.SocketEvents {
     return link.send(++numbers, message);
   }
 
-  /** Call this every {@value #TICK_MS} ms. @param hasFormer see {@link Known} */
-  void tick(boolean hasFormer) {
+  /** Call this every {@value #TICK_MS} ms. */
+  void tick() {
     List.copyOf(sockets).forEach(LinkSocket::tick);
     for (Link link : List.copyOf(links.values())) {
       link.tick();
@@ -133,7 +132,7 @@ final class Links implements LinkSocket.SocketEvents {
         end(link, new IOException("it is silent"));
       }
     }
-    Known known = known(hasFormer);
+    Known known = known();
     if (!known.equals(told) || ++ticks % TICKS_TO_TELL == 0) {
       told = known;
       links.values().forEach(link -> link.tell(Kind.HOSTS, known.write()));
@@ -142,9 +141,9 @@ final class Links implements LinkSocket.SocketEvents {
     dial();
   }
 
-  private Known known(boolean hasFormer) {
+  private Known known() {
     return new Known(links.values().stream().filter(link -> !link.needsConnection()).map(link -> link.other)
-        .filter(other -> !other.listens().isEmpty()).map(Greeting::place).sorted().toList(), hasFormer);
+        .filter(other -> !other.listens().isEmpty()).map(Greeting::place).sorted().toList());
   }
 
   private void end(Link link, Throwable why) {
@@ -181,11 +180,6 @@ final class Links implements LinkSocket.SocketEvents {
 
   boolean hasTriedAll() {
     return places.all().stream().allMatch(place -> place.wasTried || !isWanted(place));
-  }
-
-  /** Whether another node has met one of version 0.2 or 0.3. */
-  boolean hasHeardOfFormer() {
-    return heard.values().stream().anyMatch(Known::hasFormer);
   }
 
   /**
@@ -323,7 +317,7 @@ final class Links implements LinkSocket.SocketEvents {
             && (link.other.node().equals(other.node()) || link.other.address().equals(other.address())))
         .toList().forEach(former -> end(former, new Refused("its host has started again")));
     socket.other = other;
-    socket.write(Kind.HOSTS, 0, known(told.hasFormer).write()); // first: the other must not serve before it knows
+    socket.write(Kind.HOSTS, 0, known().write()); // first: the other must not serve before it knows
     Link link = links.get(other.node());
     if (link == null) {
       link = new Link(other, receivedBefore.getOrDefault(other.run(), 0L), mostBytes);
@@ -337,7 +331,7 @@ final class Links implements LinkSocket.SocketEvents {
 
   private void warn(String address, String difference) {
     if (warned.put(address + difference, true) == null) {
-      log.warn("refused the host at {}: it has another {}", address, difference);
+      log.warn(NodeTraits.warning(address, difference));
     }
   }
 

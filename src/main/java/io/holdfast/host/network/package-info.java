@@ -6,9 +6,9 @@
  * busy. After 1.25 s of silence, a link opens a new connection, and continues where the old one stopped.
  *
  * <p>Hazelcast joins in the background ({@code HazelcastMember}). Two nodes without a link talk over the event bus
- * ({@code BusTransport}, {@code LinksOnTheBus}). That happens if neither node has a log, or if one of them is too old
- * to have links ({@code docs/upgrading.md}). When such a pair gets a link, new messages wait up to 2 s for those that
- * are still on the event bus.
+ * ({@code BusTransport}, {@code LinksOnTheBus}). That happens if neither node has a log, and for a moment
+ * when only Hazelcast has found a voter. When such a pair gets a link, new messages wait up to 2 s for those that are
+ * still on the event bus.
  *
  * <p>A {@code HostVerticle} on an application's own Vert.x has only links, and starts no Hazelcast. If that Vert.x is
  * clustered, voters publish the addresses of their links on its event bus ({@code BusDiscovery}).

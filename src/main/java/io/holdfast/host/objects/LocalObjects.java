@@ -10,10 +10,7 @@ import io.holdfast.host.objects.RestoredObject.Loaded;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.journal.format.Protocol;
 import io.holdfast.model.Names;
-import io.holdfast.object.ChangedDefaults;
-import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
@@ -154,14 +151,8 @@ public final class LocalObjects {
     return entries;
   }
 
-  /** All options of a new object with this name. Their defaults depend on the protocol of the log that stores it. */
   public DictValue completeOptions(String name, ObjectType type, DictValue given, boolean lasts) {
-    if (!lasts) {
-      return type.completeOptions(given);
-    }
-    ObjectVerticle.ObjectServices services = ofPartition.apply(partitionOf(name));
-    return ChangedDefaults.complete(type, given,
-        services == null ? Protocol.OWN.least() : services.journal().protocol());
+    return type.completeOptions(given);
   }
 
   /**
@@ -235,9 +226,6 @@ public final class LocalObjects {
       DictValue options, long ttlMs, Supplier<SharedObject<?>> factory, EventLoop loop) {
     ObjectVerticle verticle;
     try {
-      int protocol = (entry.lasts ? services.journal() : services.forgetting()).protocol();
-      HostNotes.requireReadable(options, protocol);
-      ChangedDefaults.requireReadable(type, options, protocol);
       verticle = new ObjectVerticle(entry.name, services.journal().newNumber(), type, options, factory.get(),
           entry.lasts, services).on(loop);
     } catch (HoldfastException refused) {

@@ -3,7 +3,6 @@ package io.holdfast.host.objects;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
@@ -13,9 +12,6 @@ import org.jetbrains.annotations.ApiStatus;
 public interface MoveRoutes {
   /** The hosts that take objects now, the best first. */
   List<String> receivers();
-
-  /** Why no object can move in this cluster; empty if they can. */
-  Optional<String> obstacle();
 
   /** This host stops. It takes no objects from now on, and lets another one lead. */
   Future<?> resign();

@@ -66,7 +66,7 @@ public final class Moves {
   /** Sends an object without an instance to a node that has its recipe. Gives whether it has left. */
   Future<Boolean> passOn(String name, String cause) {
     LocalObject entry = objects.entry(name);
-    if (entry == null || entry.isMoving || routes.obstacle().isPresent() || receiversOf(entry).isEmpty()) {
+    if (entry == null || entry.isMoving || receiversOf(entry).isEmpty()) {
       return Future.succeededFuture(entry == null);
     }
     return new Shipment(node, () -> receiversOf(entry), timeForOne(), cause).send(List.of(entry))
@@ -93,19 +93,17 @@ public final class Moves {
       return Future.succeededFuture();
     }
     long beganMs = clock.nowMs();
-    Optional<String> obstacle = routes.obstacle();
     Evacuation evacuation = new Evacuation(node, stopTime, this::movable, this::receiversOf);
     if (!movable().isEmpty()) { // the earlier steps of the stop may have used up the time
       stopTime.progressed();
     }
-    Future<?> sent = obstacle.isPresent() ? Future.succeededFuture()
-        : routes.resign().transform(resigned -> evacuation.run());
+    Future<?> sent = routes.resign().transform(resigned -> evacuation.run());
     return stopTime.await(sent, 0).onComplete(over -> {
       if (evacuation.moved() > 0) {
         log.info("this host has handed {} objects over to other nodes, in {} ms", evacuation.moved(),
             clock.nowMs() - beganMs);
       }
-      report(evacuation.failures(), obstacle, actors);
+      report(evacuation.failures(), actors);
     });
   }
 
@@ -133,10 +131,10 @@ public final class Moves {
         ? "its workers have objects, and free them when they attach to the next pool" : null;
   }
 
-  private void report(Map<String, String> failures, Optional<String> obstacle, int actors) {
+  private void report(Map<String, String> failures, int actors) {
     Map<String, String> reasons = new TreeMap<>(failures);
     named().forEach(entry -> reasons.putIfAbsent(entry.name,
-        obstacle.or(() -> Optional.ofNullable(whyStays(entry))).orElse(Shipment.OUT_OF_TIME)));
+        Optional.ofNullable(whyStays(entry)).orElse(Shipment.OUT_OF_TIME)));
     Map<String, List<String>> byReason = new TreeMap<>();
     reasons.forEach((name, why) -> byReason.computeIfAbsent(why, first -> new ArrayList<>()).add(name));
     byReason.forEach((why, names) -> log.warn("not handed over, and lost with this host: {}. The reason: {}",

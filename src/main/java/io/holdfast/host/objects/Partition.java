@@ -18,7 +18,6 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.call.Sender;
@@ -55,8 +54,6 @@ public final class Partition implements Replica {
   public static final int MOST_LISTED_MESSAGES = 10_000;
   private static final long LONGEST_QUESTION_MS = 2_000;
   private static final long LONGEST_REWRITE_MINUTES = 30;
-  /** Earlier hosts may not read the record of a floor. */
-  private static final int FLOORS_SINCE_PROTOCOL = 4;
 
   private final int index;
   private final KnownTypes types;
@@ -280,8 +277,7 @@ public final class Partition implements Replica {
   /** A snapshot is fuzzy, so the history of an actor has to know from when on the log alone tells of changes. */
   @Override
   public List<StoredRecord> ending() {
-    return ofLog.journal().protocol() < TurnStamp.PROTOCOL ? List.of()
-        : List.of(new StoredRecord.KeptUntil(ofLog.time().wall().getAsLong()));
+    return List.of(new StoredRecord.KeptUntil(ofLog.time().wall().getAsLong()));
   }
 
   @Override
@@ -378,9 +374,6 @@ public final class Partition implements Replica {
       return Future.failedFuture(changingLeader());
     }
     Future<Void> learnt = clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors());
-    if (services.journal().protocol() < FLOORS_SINCE_PROTOCOL) {
-      return learnt.compose(known -> table.removeDeleted().map(List.of()));
-    }
     Future<Boolean> ofOwn = delivered(clock).compose(own -> ofTerm.keepDelivered(Sender.OWN_OUTBOX, own));
     Future<List<Integer>> ofOthers = ofTerm.fetchOutboxFloors();
     return Future.all(learnt, ofOwn, ofOthers)

@@ -25,9 +25,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class PauseRegistry {
-  /** Why a pause is refused during an upgrade. */
-  public static final String OLDER_HOSTS = "a host with an earlier version of Holdfast could ignore a pause; upgrade "
-      + "or remove it first. 'holdfast cluster status' lists the versions, and the hosts that are away";
   private static final long LONGEST_TELLING_MS = 2_000;
 
   /** To the leader of partition 0. */
@@ -58,7 +55,7 @@ public final class PauseRegistry {
 
     Future<Void> store(Pauses next) {
       if (next.revision() > given.revision()) {
-        String refusal = journal.protocol() < Pauses.PROTOCOL ? OLDER_HOSTS : journal.refusal(true);
+        String refusal = journal.refusal(true);
         if (refusal != null) {
           return Future.failedFuture(new Unavailable(refusal));
         }

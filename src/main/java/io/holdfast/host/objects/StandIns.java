@@ -91,7 +91,7 @@ public final class StandIns {
   record WorkerPlace(HostedObject object, HostedClass described) {
     private static final String MARK = "__reserved";
 
-    /** An earlier version may become the leader, and could not restore an object that has a method such as drop. */
+    /** In the journal, a method with a reserved name, such as drop, has a mark. */
     WorkerPlace stored() {
       return withMethods(method -> CommonNames.RESERVED.contains(method) ? method + MARK : method);
     }

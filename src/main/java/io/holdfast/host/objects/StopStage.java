@@ -7,7 +7,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** How far the stop of a voter has got. It tells the others, because they may be stopping, too. */
 @ApiStatus.Internal
 public enum StopStage {
-  /** It does not stop, or has version 0.8 or earlier. */
+  /** It does not stop. */
   NONE,
   /** As a leader, it still needs a quorum: to store what its objects have done, and to hand over. */
   WINDING_DOWN,

@@ -12,7 +12,6 @@ import io.holdfast.host.routing.OwnErasures.Report;
 import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HostErasure;
 import io.holdfast.system.LruMap;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
@@ -89,9 +88,7 @@ public final class Erasures {
         : Future.succeededFuture(Report.of(HostErasure.AWAY, "it is not in the cluster now; start it, or remove it "
             + "with 'holdfast cluster remove' and wipe its disk"));
     return clock.atMost(LONGEST_ANSWER_MS, answer).map(over -> answer.succeeded() ? answer.result()
-        : PeerFeature.ERASURE.isLacking(answer.cause())
-            ? Report.of(HostErasure.FAILED, "it runs version " + host.version() + ", which cannot erase; upgrade it")
-            : Report.of(HostErasure.AWAY, "it does not answer; check that it runs, and its network"))
+        : Report.of(HostErasure.AWAY, "it does not answer; check that it runs, and its network"))
         .map(said -> new HostErasure(host.id(), host.address(), said.state(), said.percent(), said.detail(),
             said.deleted()));
   }

@@ -11,7 +11,6 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.overview.HostErasure;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,12 +47,12 @@ final class OwnErasures {
     }
   }
 
-  /** The leader stores an entry, and answers with its index. */
+  /** The leader stores an entry, and answers with its index. @param isFirst false; leaders of 0.9 expect it */
   @Message.Topic("erase.mark")
   private record Mark(boolean isFirst) implements Message<Long> {
   }
 
-  /** The first {@link Mark} of an erasure, with an answer that version 0.6 could not read. */
+  /** In place of the first {@link Mark} of an erasure. */
   @Message.Topic("erase.first-mark")
   private record FirstMark() implements Message<Eraser.Marked> {
   }
@@ -73,8 +72,7 @@ final class OwnErasures {
     this.partitions = partitions;
     this.hindrance = hindrance;
     messenger.answer(Erase.class, (from, asked) -> Future.succeededFuture(erase(asked.id)));
-    messenger.answerAsLeader(Mark.class, partition -> (from, asked) -> asked.isFirst
-        ? firstMark(partition, clock).map(Eraser.Marked::index) : mark(partition));
+    messenger.answerAsLeader(Mark.class, partition -> (from, asked) -> mark(partition));
     messenger.answerAsLeader(FirstMark.class, partition -> (from, asked) -> firstMark(partition, clock));
     messenger.answerAsLeader(SessionMessages.AskOutboxFloor.class,
         partition -> (from, asked) -> partitions.find(partition).orElseThrow().storeOutboxFloor(clock));
@@ -143,7 +141,7 @@ final class OwnErasures {
 
   private Eraser.Pass begin(String id, int partition, Eraser eraser, boolean votes) {
     Eraser.Pass pass = !votes ? eraser.beginWithoutVote()
-        : eraser.begin(explained(askFirstMark(partition)),
+        : eraser.begin(explained(messenger.askLeader(partition, new FirstMark())),
             () -> explained(messenger.askLeader(partition, new Mark(false))));
     pass.result().onSuccess(deleted -> log.info("erasure {}: the files of partition {} were rewritten{}", id, partition,
         deleted.isEmpty() ? "" : ", and these were deleted: " + deleted))
@@ -151,14 +149,9 @@ final class OwnErasures {
     return pass;
   }
 
-  private Future<Eraser.Marked> askFirstMark(int partition) {
-    return PeerFeature.FIRST_MARK.orElse(messenger.askLeader(partition, new FirstMark()),
-        () -> messenger.askLeader(partition, new Mark(true)).map(index -> new Eraser.Marked(index, null)));
-  }
-
   private static <T> Future<T> explained(Future<T> ofLeader) {
-    return ofLeader.recover(e -> Future.failedFuture(PeerFeature.ERASURE.isLacking(e) ? PeerFeature.ERASURE.tooOld()
-        : new Unavailable("the leader cannot store an entry: " + e.getMessage())));
+    return ofLeader.recover(e -> Future.failedFuture(
+        new Unavailable("the leader cannot store an entry: " + e.getMessage())));
   }
 
   private Report report(Map<Integer, Eraser.Pass> passes) {

@@ -2,7 +2,6 @@ package io.holdfast.host.routing;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.PauseRegistry;
@@ -21,9 +20,6 @@ public record PauseService(PauseRegistry pauses, OnDemandObjects extension, Host
 
   @Needs(Right.HOST)
   Future<List<Pause>> setPaused(HostCall asked, String name, boolean paused) {
-    if (paused && overview.hasHostWithoutPauses()) {
-      throw new Unavailable(PauseRegistry.OLDER_HOSTS);
-    }
     return requireKnown(name).compose(known -> pauses.change(name, paused)).map(done -> overview.pauses());
   }
 

@@ -28,7 +28,6 @@ import io.holdfast.model.call.Author;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
-import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.batch.JointTurn;
@@ -237,9 +236,6 @@ public final class Router implements Routes {
   public boolean callHere(Call call) {
     if (closed) {
       call.fail(new Unavailable(call + " did not run: node " + directory.nodeId() + " is stopping"));
-    } else if (ReferenceNames.childIn(call.target().name()) != null) {
-      call.fail(new Unavailable(call + " did not run: it has come through a host that cannot call children; upgrade "
-          + "all hosts to version 0.8 or later"));
     } else if (call.caller().repeatable() && changesNames(call) && directory.decides() && partitionOf(call) == 0) {
       callOnce(call, hostAlone);
     } else {

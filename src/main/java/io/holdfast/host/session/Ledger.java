@@ -22,7 +22,6 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.value.Value;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -317,9 +316,8 @@ public final class Ledger implements SessionLedger {
   /** Returns false if the answers of some delivered messages have to stay. */
   public Future<Boolean> keepDelivered(Sender.Outbox outbox, DeliveredMessages messages) {
     SessionFloor all = new SessionFloor(outbox.session(), messages.floor(), messages.waiting());
-    SessionFloor stored = journal.protocol() < SessionFloor.PROTOCOL_OF_OPEN ? all.withoutOpen() : all;
-    registry.advance(stored);
-    return append(stored).map(messages.isComplete() && stored.equals(all));
+    registry.advance(all);
+    return append(all).map(messages.isComplete());
   }
 
   /** Learns what clients have confirmed to other partitions. On the core's thread. */
@@ -330,7 +328,7 @@ public final class Ledger implements SessionLedger {
 
   /**
    * Asks the other partitions which answers their actors have received, and stores that. By themselves they tell it
-   * only at their next sweep, and not at all if their leader changes first. A leader of an older version cannot say.
+   * only at their next sweep, and not at all if their leader changes first.
    *
    * @return the partitions for which {@link #keepDelivered} has returned false
    */
@@ -338,7 +336,7 @@ public final class Ledger implements SessionLedger {
     return Future.all(IntStream.range(0, messenger.partitions()).filter(other -> other != partition)
         .mapToObj(other -> messenger.askLeader(other, new SessionMessages.AskOutboxFloor()).compose(
             messages -> keepDelivered(new Sender.OtherOutbox(other), messages).map(isAll -> isAll ? null : other),
-            e -> PeerFeature.WATERMARKS.isLacking(e) ? Future.succeededFuture() : Future.failedFuture(new Unavailable(
+            e -> Future.failedFuture(new Unavailable(
                 "partition " + other + " has not said which answers it still needs: " + e.getMessage()))))
         .toList()).map(all -> all.<Integer>list().stream().filter(Objects::nonNull).toList());
   }

@@ -275,7 +275,7 @@ public final class Ledgers implements Ledger.Node {
         Map<String, Long> ended = new HashMap<>();
         List<Long> floors = answer.result().floors();
         for (int i = 0; i < answer.result().ended().size(); i++) {
-          ended.put(answer.result().ended().get(i), floors == null ? 0 : floors.get(i));
+          ended.put(answer.result().ended().get(i), floors.get(i));
         }
         Set<String> away = Set.copyOf(answer.result().away());
         for (String id : ids) {

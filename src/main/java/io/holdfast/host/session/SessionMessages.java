@@ -137,7 +137,7 @@ public final class SessionMessages {
   public record Floor(String id, long floor) {
   }
 
-  /** @param floors the last ones of those that have ended, in their order; null before version 0.8 */
+  /** @param floors the last ones of those that have ended, in their order */
   record Enlisted(List<String> ended, List<String> away, List<Long> floors) {
   }
 

@@ -54,11 +54,9 @@ public sealed interface JournalRecord
    * The session has the answers of all its calls below this number, except for the open ones. Only clusters with
    * partitions and erasures write this.
    *
-   * @param open ascending. Only the session of an outbox has any, from {@link #PROTOCOL_OF_OPEN} on
+   * @param open ascending. Only the session of an outbox has any
    */
   record SessionFloor(String session, long floor, List<Long> open) implements JournalRecord, StoredRecord {
-    public static final int PROTOCOL_OF_OPEN = 6;
-
     public SessionFloor(String session, long floor) {
       this(session, floor, List.of());
     }

@@ -57,6 +57,6 @@ public final class LogHead {
   /** From now on it gives only numbers that no other partition gives, so that an export can join their logs. */
   public void divide(int partition, PartitionLayout layout) {
     share = new Share(partition, layout.count());
-    follow(PartitionLayout.PROTOCOL, layout.firstNumber());
+    follow(Protocol.OWN.least(), layout.firstNumber());
   }
 }

@@ -32,8 +32,6 @@ import org.jetbrains.annotations.ApiStatus;
 public record PartitionLayout(long version, String cluster, int count, int copies, long firstNumber,
     Map<String, Boolean> actorTypes, Set<String> keptTags, List<List<String>> founders, List<String> retired)
     implements JournalRecord, StoredRecord {
-  /** The first {@link Protocol} that has partitions. */
-  public static final int PROTOCOL = 3;
   public static final int MOST_PARTITIONS = 1_024;
   /** All objects are in partition 0. */
   public static final PartitionLayout UNDIVIDED = new PartitionLayout(0, "", 1, 0, 0, Map.of(), Set.of(), List.of(),

@@ -14,8 +14,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record Pauses(long revision, List<PausedName> names) implements JournalRecord, StoredRecord {
-  /** The first {@link Protocol} that has this record. */
-  public static final int PROTOCOL = 6;
   /** The name that covers all reminders, tasks and schedules. */
   public static final String ALL = "all";
   /** The limit of names. {@link #ALL} does not count, so it is never refused. */

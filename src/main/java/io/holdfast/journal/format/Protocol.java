@@ -12,8 +12,10 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record Protocol(int latest, int least) {
-  /** Of this version. Protocol 1 could not be told from others, so its hosts cannot join those of later ones. */
-  public static final Protocol OWN = new Protocol(7, 2);
+  /** Of this version. It reads the logs of all protocols, and writes none below the least. */
+  public static final Protocol OWN = new Protocol(7, 7);
+  /** The first release that has the least protocol. */
+  public static final String LEAST_RELEASE = "0.9";
 
   /** Whether hosts with these protocols can be in one cluster. */
   public boolean fits(Protocol other) {

@@ -15,15 +15,6 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record TypeSchemas(String name, long revision, List<Value> schemas, long storedVersion, List<Long> downgraders)
     implements JournalRecord, StoredRecord {
-  /** The first {@link Protocol} that has this record. */
-  public static final int PROTOCOL = 5;
-  /** The first that has {@link #downgraders}. */
-  public static final int DOWNGRADERS_PROTOCOL = 6;
-
-  public TypeSchemas {
-    downgraders = downgraders == null ? List.of() : downgraders; // the message of an earlier host has none
-  }
-
   public TypeSchemas(String name, long revision, List<Value> schemas, long storedVersion) {
     this(name, revision, schemas, storedVersion, List.of());
   }

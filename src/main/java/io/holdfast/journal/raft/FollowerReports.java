@@ -13,8 +13,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
  * What followers tell their leader beyond Raft: that their replay lags, and that they want to write a snapshot. A
  * follower replays nothing while it writes one, so the leader permits that to one at a time. Thread-safe.
  *
- * <p>All this travels in extra fields of Ratis's messages, which are absent while there is nothing to say. Voters of
- * version 0.6 and earlier ignore the fields, and send none.
+ * <p>All this travels in extra fields of Ratis's messages, which are absent while there is nothing to say.
  */
 final class FollowerReports {
   // The numbers of the fields, far above those of Ratis.

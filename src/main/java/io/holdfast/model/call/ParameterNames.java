@@ -29,8 +29,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ParameterNames {
-  /** The first protocol of the log whose hosts know the item. */
-  private static final int PROTOCOL = 5;
   private static final Value KEY = Value.of("$parameters");
   private static final String POSITIONAL = "*args";
 
@@ -75,11 +73,6 @@ public final class ParameterNames {
   /** The same for a call. */
   public static ObjectCall attach(ObjectCall call, List<String> names) {
     return new ObjectCall(call.object(), call.op(), attach(call.args(), names));
-  }
-
-  /** Returns the stored arguments as a log of this protocol can have them. */
-  public static Value forProtocol(Value args, int protocol) {
-    return protocol < PROTOCOL ? strip(args) : args;
   }
 
   /** Returns one name for each of the other arguments by position, and for an outcome that follows them; or null. */

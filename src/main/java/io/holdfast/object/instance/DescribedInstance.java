@@ -2,7 +2,6 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.journal.format.Verbatim;
 import io.holdfast.model.Arguments;
@@ -43,9 +42,8 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
    * @param steps three numbers each: take so many of the added bytes, then copy from this position so many old ones
    * @param checksum the CRC-32C of the result
    */
-  @SinceProtocol(StateEdited.PROTOCOL)
+  @SinceProtocol(7)
   public record StateEdited(List<Long> steps, BytesValue added, long checksum) implements StateFact {
-    public static final int PROTOCOL = 7;
   }
 
   InstanceState state; // null if the instance has none
@@ -79,8 +77,7 @@ public class DescribedInstance extends PlainObject<DescribedInstance.StateFact> 
   /** Commits the state, or its edit. Watchers get the whole state in both cases. */
   void store(StateBecame next) {
     // Without their classes, tools can combine the facts of standing objects only.
-    Journal journal = host().journal();
-    boolean mayEdit = isMarkedStanding() && journal.durable() && journal.protocol() >= StateEdited.PROTOCOL;
+    boolean mayEdit = isMarkedStanding() && host().journal().durable();
     StateEdited edit = mayEdit ? kept.editTo(next) : null;
     if (edit == null) {
       commit(next);

@@ -258,7 +258,7 @@ public final class StandingInstance extends DescribedInstance {
       if (state != null) {
         measure(unstored.latest());
         state.limit = () -> Math.max(limit(), size.bytes());
-        state.limitWithoutCall = () -> StateSize.limitWithoutCall(limit(), host().journal());
+        state.limitWithoutCall = () -> StateSize.limitWithoutCall(limit());
         deployed.notes.tellFields(state);
         watch = new ChangeWatch(host(), made, activity, references, recipes.rounds, deployed.notes, this::found);
         eventsRead = made.eventsRead;
@@ -532,7 +532,7 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private int limit() {
-    return StateSize.limitOf(host().limits(), host().journal());
+    return StateSize.limitOf(host().limits());
   }
 
   private void measure(StateBecame latest) {

@@ -1,10 +1,8 @@
 package io.holdfast.object.instance;
 
-import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PlainJson;
 import io.holdfast.model.StateModel;
 import io.holdfast.object.ObjectLimits;
-import io.holdfast.object.instance.DescribedInstance.StateEdited;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.value.DictValue;
@@ -32,18 +30,16 @@ public final class StateSize {
   StateSize() {
   }
 
-  /** Hosts of earlier versions could not open a larger state, so the setting waits until no voter has one. */
-  public static int limitOf(ObjectLimits limits, Journal journal) {
-    return journal.protocol() < StateEdited.PROTOCOL ? StateModel.MOST_BYTES
-        : Math.min(LARGEST, limits.getDurableBytes());
+  public static int limitOf(ObjectLimits limits) {
+    return Math.min(LARGEST, limits.getDurableBytes());
   }
 
   /**
    * A timer cannot be refused: it has had its effects, and would have them again. So it may add a quarter.
    * Beyond that, calls are refused until the state fits.
    */
-  static int limitWithoutCall(int limit, Journal journal) {
-    return journal.protocol() < StateEdited.PROTOCOL ? limit : Math.min(LARGEST, limit + limit / 4);
+  static int limitWithoutCall(int limit) {
+    return Math.min(LARGEST, limit + limit / 4);
   }
 
   /** The limit while an instance takes this state. It must open on every host, also if the class has new fields. */

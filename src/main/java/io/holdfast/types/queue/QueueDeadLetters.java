@@ -38,9 +38,7 @@ final class QueueDeadLetters {
         Optional.ofNullable(state.groups.of(arrival)), state.errorOf(arrival));
     long dropped = state.dropped();
     queue.make(death);
-    if (queue.canMake(job)) { // until then no item has a group or an error
-      queue.make(job);
-    }
+    queue.make(job);
     noteDeath(session);
     queue.dropped(state.dropped() - dropped, "dead letters", "The queue keeps only its latest " + state.mostDeadLetters
         + ". Fix what makes the jobs fail, requeue or take dead letters, or set max_dead_letters to 0 for no limit.");

@@ -100,10 +100,6 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
     commitShownAs(fact, forWatchers);
   }
 
-  final boolean canMake(QueueFact fact) {
-    return canCommit(fact);
-  }
-
   final void dropped(long count, String what, String why) {
     reportDropped(count, what, why);
   }

@@ -79,7 +79,7 @@ final class QueueRefusals {
     if (delivery.isPresent()) {
       Lent lease = queue.leases.ownedBy(session, delivery.get());
       if (lease != null) {
-        noteError(lease.arrival(), error);
+        queue.leases.noteError(lease.arrival(), error);
         queue.leases.bury(lease.id(), DeadLetter.Reason.RELEASED);
       }
       return Future.succeededFuture(lease != null);
@@ -97,25 +97,13 @@ final class QueueRefusals {
     state.requireHeapToKeep();
     state.errors.requireInHeap(List.of(item.arrival()));
     boolean isNext = state.items.size() > 0 && item.arrival() == state.items.head().arrival();
-    QueueFact aside = new QueueFact.SetAside(item.arrival());
-    if (!isNext && !queue.canMake(aside)) { // protocol 2 can set it aside once the items before it are taken
-      singly.put(session, refused.get(session).size());
-      return false;
-    }
-    error.ifPresent(text -> noteError(item.arrival(), text));
+    error.ifPresent(text -> queue.leases.noteError(item.arrival(), text));
     if (isNext) {
-      long id = queue.takes.deliver(session, SharedQueue.LONGEST_LEASE_MS).id(); // protocol 2 has these facts
+      long id = queue.takes.deliver(session, SharedQueue.LONGEST_LEASE_MS).id();
       queue.deadLetters.bury(item.arrival(), session, new QueueFact.Died(id, DeadLetter.Reason.RELEASED));
     } else {
-      queue.deadLetters.bury(item.arrival(), session, aside);
+      queue.deadLetters.bury(item.arrival(), session, new QueueFact.SetAside(item.arrival()));
     }
     return true;
-  }
-
-  /** While the log has protocol 2, the item is set aside without its error. */
-  private void noteError(long arrival, String error) {
-    if (queue.canMake(new QueueFact.Erred(arrival, error))) {
-      queue.leases.noteError(arrival, error);
-    }
   }
 }

@@ -1,17 +1,15 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.types.DeadLetter;
 import io.holdfast.types.queue.DeadLetterList.Letter;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.queue.QueueFact.Lent;
 import io.holdfast.types.queue.QueueFact.Named;
 import io.holdfast.value.Value;
-import java.util.List;
 import java.util.Optional;
 
 /** Takes back what a caller has taken from a queue and could not receive. */
 record QueueReturns(QueueObject queue, QueueState state) {
-  /** See {@code SharedObject.removal}. It has a fact of protocol 3 only if the state has one. */
+  /** See {@code SharedObject.removal}. */
   QueueFact removal(QueueFact fact) {
     if (fact instanceof QueueFact.Taken) {
       return removal(state.items.head());
@@ -59,12 +57,8 @@ record QueueReturns(QueueObject queue, QueueState state) {
   private void takeBack(Lent lease) {
     if (lease != null) {
       queue.refusals.refused(queue.session(), lease.arrival());
-      QueueFact untried = new QueueFact.Untried(lease.id());
-      if (queue.canMake(untried)) {
-        queue.make(untried, new QueueFact.Returned(lease.id())); // watchers know this call by that fact
-      } else {
-        queue.leases.giveBack(List.of(lease.id()), DeadLetter.Reason.RELEASED);
-      }
+      // Watchers know this call by the second fact.
+      queue.make(new QueueFact.Untried(lease.id()), new QueueFact.Returned(lease.id()));
     }
   }
 

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,10 +21,6 @@ final class CronExpression {
   private static final Map<String, String> NICKNAMES = Map.of("@YEARLY", "0 0 1 1 *", "@ANNUALLY", "0 0 1 1 *",
       "@MONTHLY", "0 0 1 * *", "@WEEKLY", "0 0 * * 0", "@DAILY", "0 0 * * *", "@MIDNIGHT", "0 0 * * *",
       "@HOURLY", "0 * * * *");
-  private static final Pattern PLAIN_RANGE =
-      Pattern.compile("(?:\\*|\\+?(\\d+|[A-Z]{3})(?:-(\\d+|[A-Z]{3}))?|)(?:/(\\d+))?");
-  private static final List<CronField> PLAIN_FIELDS = List.of(CronField.MINUTE, CronField.HOUR, CronField.DAY,
-      CronField.MONTH, CronField.WEEKDAY);
 
   private final String text;
   private final BitSet seconds;
@@ -128,30 +122,5 @@ final class CronExpression {
   private static int toNext(BitSet numbers, int now, CronField field) {
     int next = numbers.nextSetBit(now);
     return (next < 0 ? field.cycle() : next) - now;
-  }
-
-  /** Whether hosts with protocol 2 read it: five fields of ranges that ascend, where the name of Sunday is 7. */
-  boolean isOfProtocol2() {
-    String[] fields = text.split("\\s+");
-    if (fields.length != PLAIN_FIELDS.size()) {
-      return false;
-    }
-    for (int i = 0; i < fields.length; i++) {
-      for (String range : fields[i].replace("SUN", "7").split(",")) {
-        if (!isPlain(PLAIN_RANGE.matcher(range), PLAIN_FIELDS.get(i))) {
-          return false;
-        }
-      }
-    }
-    return true;
-  }
-
-  private static boolean isPlain(Matcher range, CronField field) {
-    if (!range.matches()) {
-      return false;
-    }
-    int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
-    return step <= field.most() && (range.group(2) == null
-        || step < field.cycle() && field.number(range.group(1)) <= field.number(range.group(2)));
   }
 }

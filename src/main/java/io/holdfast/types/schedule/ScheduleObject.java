@@ -57,9 +57,7 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
   @Override
   public Future<Boolean> after(String name, long delayMs, ObjectCall call, Optional<Long> timeLimitMs) {
     requireTime("delay_ms", 0, delayMs);
-    Terms terms = terms(name, timeLimitMs, Optional.of(delayMs));
-    return plan(once(name, call, wallMs() + delayMs),
-        timeLimitMs.isEmpty() && !canCommit(terms) ? Terms.usual(name) : terms);
+    return plan(once(name, call, wallMs() + delayMs), terms(name, timeLimitMs, Optional.of(delayMs)));
   }
 
   private static Planned once(String name, ObjectCall call, long timeMs) {
@@ -83,9 +81,6 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
       throw new BadArguments("'" + expression + "' never comes; check the day, the month and the year");
     }
     Terms terms = terms(name, timeLimitMs, Optional.empty());
-    if (!times.isOfProtocol2()) { // a host of that version might come to lead, and could not read it
-      requireCommittable(terms);
-    }
     return plan(new Planned(name, call, Optional.empty(), Optional.of(expression), Optional.of(zone), missed, firstMs),
         terms).map(isPlanned -> {
           if (isPlanned && bothDays) {
@@ -96,16 +91,15 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
   }
 
   /**
-   * A job keeps the days that it has for as long as it keeps its expression. If no date is in both fields, the program
-   * was written for version 0.3, and means either.
+   * A job keeps the days that it has for as long as it keeps its expression. If no date is in both fields, the
+   * expression can only mean either.
    */
   private boolean getsBothDays(String name, String expression, String zone) {
     Job before = state.jobs.get(name);
     if (before != null && before.plan().cron().equals(Optional.of(expression))) {
       return state.bothDays.contains(name);
     }
-    return canCommit(new BothDays(name))
-        && new ScheduleTimes(expression, zone, true).after(wallMs()) != ScheduleFact.NEVER;
+    return new ScheduleTimes(expression, zone, true).after(wallMs()) != ScheduleFact.NEVER;
   }
 
   private static Terms terms(String name, Optional<Long> timeLimitMs, Optional<Long> delayMs) {
@@ -143,11 +137,8 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
     if (before != null && isSame.test(before) && before.terms().timeLimitMs() == terms.timeLimitMs()) {
       return Future.succeededFuture(false);
     }
-    if (terms.isUsual()) {
-      commit(plan);
-    } else {
-      requireCommittable(terms);
-      commit(plan);
+    commit(plan);
+    if (!terms.isUsual()) {
       commit(terms);
     }
     wake();

@@ -40,11 +40,6 @@ final class ScheduleTimes {
     runsOn = expressions.get(0).isOfAnyHour();
   }
 
-  /** See {@link CronExpression#isOfProtocol2}. */
-  boolean isOfProtocol2() {
-    return expressions.stream().allMatch(CronExpression::isOfProtocol2);
-  }
-
   /** See {@link CronExpression#asksForBothDays}. */
   boolean asksForBothDays() {
     return expressions.stream().anyMatch(CronExpression::asksForBothDays);

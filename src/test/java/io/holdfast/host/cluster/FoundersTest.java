@@ -18,7 +18,7 @@ class FoundersTest {
   private static Founders founders(String listed, String there, int expected) {
     Map<String, Peer> hosts = there.chars().mapToObj(Character::toString).collect(Collectors.toMap(Function.identity(),
         node -> new Peer(true, Character.isUpperCase(node.charAt(0)) ? "" : node, "", 0, "", false, expected,
-            node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(),
+            node + ":1", "", 0, 0, "", "", false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty(),
             Map.of(), Peer.HostPhase.SERVING,
             StopStage.NONE, List.of())));
     List<Seed> seeds = listed.chars().mapToObj(Character::toString)

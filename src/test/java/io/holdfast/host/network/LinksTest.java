@@ -118,7 +118,7 @@ class LinksTest {
     }
 
     void tick(int ticks) {
-      run(() -> IntStream.range(0, ticks).forEach(each -> links.tick(false)));
+      run(() -> IntStream.range(0, ticks).forEach(each -> links.tick()));
     }
 
     Future<Void> send(LinkedNode to, Buffer message) {

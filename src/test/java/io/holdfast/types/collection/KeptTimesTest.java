@@ -74,20 +74,14 @@ class KeptTimesTest {
   }
 
   @Test
-  void logOfAnEarlierProtocolGetsNoDatesAndItsTimesBeginAgainOnce() {
-    dict.faults().protocol(2);
-    dict.callAnonymously("put", "a", 1, 1_000).result();
-    dict.callAnonymously("expire_after", 2_000).result();
-    dict.passTime(900);
-    assertThat(dict.facts()).containsExactly(new DictFact.StoredFor(Value.of("a"), Value.of(1), 1_000),
-        new CommonFact.ExpirySet(2_000, false));
-    for (ObjectKit upgraded : fromLogAndSnapshot(dict, HOUR)) {
-      assertThat(ttl(upgraded, "a")).isEqualTo(Value.of(1_000));
-      ObjectKit next = upgraded.restartedAfter(300);
-      assertThat(ttl(next, "a")).isEqualTo(Value.of(700));
-      next.passTime(1_700);
-      assertThat(next.isDropped()).isTrue();
-    }
+  void timesThatWereStoredWithoutDatesBeginAgainOnce() {
+    ObjectKit upgraded = dict.restartedFrom(List.of(new DictFact.StoredFor(Value.of("a"), Value.of(1), 1_000),
+        new CommonFact.ExpirySet(2_000, false)), HOUR);
+    assertThat(ttl(upgraded, "a")).isEqualTo(Value.of(1_000));
+    ObjectKit next = upgraded.restartedAfter(300);
+    assertThat(ttl(next, "a")).isEqualTo(Value.of(700));
+    next.passTime(1_700);
+    assertThat(next.isDropped()).isTrue();
   }
 
   @Test

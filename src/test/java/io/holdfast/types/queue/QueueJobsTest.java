@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.kit.KitCall;
 import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
-import io.holdfast.object.Replay;
 import io.holdfast.overview.Loss;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.state.Bulk;
@@ -204,22 +201,6 @@ class QueueJobsTest extends KitPerTest {
     assertWaiting(2, 1);
   }
 
-  /** Python's {@code set_aside()} makes these calls. */
-  @Test
-  void whileTheLogHasProtocol2AnItemIsSetAsideWithoutItsError() {
-    kit.faults().protocol(2);
-    call("put_many", List.of("bad", "good", "worse", "fine"));
-    call("lease");
-    assertThat(call("set_aside_one", "no such class", 1).truth()).isTrue();
-    putBack("get_many");
-    assertThat(call("set_aside_one", "no such class", null, 1).truth()).isFalse();
-    assertThat(call("get_many")).isEqualTo(Value.from(List.of("good")));
-    putBack("get_many");
-    assertThat(call("set_aside_one", "no such class", null, 0).truth()).isTrue();
-    assertWaiting("fine");
-    assertThat(call("dead_letter_count")).isEqualTo(Value.of(2));
-  }
-
   @Test
   void leasedJobIsFoundUntilItsLeaseEnds() {
     call("put_many", List.of("a", "b", "c"));
@@ -234,23 +215,5 @@ class QueueJobsTest extends KitPerTest {
     assertThat(of(2, "state")).isEqualTo(Value.of("leased"));
     call("release_untried", List.of(3));
     assertThat(of(3, "state")).isEqualTo(Value.of("waiting"));
-  }
-
-  @Test
-  void whileTheLogHasProtocol2OldOperationsWorkAndNewOnesChangeNothing() {
-    kit.faults().protocol(2);
-    call("put_many", List.of("a", "b", "c"));
-    call("put_unique", "d", "k");
-    for (KitCall refused : List.of(send("pause"), send("put_job", "e", null, "g"), send("cancel_job", 1),
-        send("put_job", "e", "k", null, 0, "replace"), send("run_now", "k"))) {
-      assertThat(refused.failure()).isInstanceOf(Unavailable.class);
-    }
-    putBack("lease");
-    putBack("get");
-    assertThat(call("set_aside").truth()).isTrue();
-    putBack("take_dead_letter");
-    assertWaiting("c", "d");
-    assertThat(Replay.snapshot(kit.runtime()))
-        .noneMatch(fact -> fact.getClass().isAnnotationPresent(SinceProtocol.class));
   }
 }

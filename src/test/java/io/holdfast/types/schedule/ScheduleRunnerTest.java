@@ -268,23 +268,12 @@ class ScheduleRunnerTest extends WithSchedule {
 
   @Test
   void aJobOfVersion03KeepsEitherDayUntilItIsRemoved() {
-    kit.faults().protocol(3);
     call("cron", "job", "0 0 9 1-7 * MON", PUT);
-    kit.faults().protocol(4);
+    kit = kit.restartedFrom(kit.facts().stream().filter(fact -> !(fact instanceof ScheduleFact.BothDays)).toList(), 0);
     assertThat(call("cron", "job", "0 0 9 1-7 * MON", PUT)).isEqualTo(Value.of(false));
     assertThat(daysOf("0 0 9 1-7 * MON", "others")).anyMatch(FIRST_MONDAY.negate());
     call("remove", "job");
     assertThat(daysOf("0 0 9 1-7 * MON", "jobs")).allMatch(FIRST_MONDAY);
-  }
-
-  @Test
-  void aLogOfProtocol2TakesWhatItTookAndNothingElse() {
-    kit.faults().protocol(2);
-    call("after", "one", 1_000, PUT);
-    call("cron", "nightly", "0 2 * * MON-FRI", PUT);
-    assertThat(List.of(failure("cron", "x", "@daily", PUT), failure("after", "x", 1, PUT, 2 * MINUTE),
-        failure("pause", "one"))).allMatch(Unavailable.class::isInstance);
-    assertThat(kit.facts()).hasSize(2).allMatch(ScheduleFact.Planned.class::isInstance);
   }
 
   @Test
