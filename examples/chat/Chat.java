@@ -3,6 +3,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.SharedVerticle;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.rmi.Remote;
@@ -33,9 +34,10 @@ public class Chat {
 
   public Room open(String name) {
     return rooms.computeIfAbsent(name, first -> new Room() {
-      private final Set<Consumer<String>> members = new LinkedHashSet<>(); // the host removes those that have gone
+      private final Set<Consumer<String>> members = new LinkedHashSet<>();
 
       public void join(Consumer<String> listener) {
+        members.removeIf(SharedVerticle::hasEnded); // their clients have gone
         members.add(listener);
       }
 

@@ -11,6 +11,7 @@ import io.holdfast.object.instance.CallRules;
 import io.holdfast.object.instance.LoopBlocking;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.Recipes;
+import io.holdfast.object.reference.ListenerRemoval;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
@@ -108,6 +109,13 @@ public final class RecipeDeployment {
     recipe.declaredForm(); // which checks it
     ObjectType type = recipe.isPerKey() ? ObjectType.ofRecipe(recipe.name(), recipe)
         : BuiltInTypes.withDistinctName(Host.typeNameOf(recipe.type()), name -> ObjectType.ofRecipe(name, recipe));
+    if (recipe.storesFields() && !recipe.isPerKey() && !recipe.removesListeners()) {
+      ListenerRemoval.firstTakingListener(type.model()).ifPresent(method -> {
+        throw new IllegalArgumentException(recipe.type().getName() + "." + method.getName() + " takes a listener, "
+            + "which would stay in the state after its client has gone. Name the method that removes one, as in "
+            + "listenerRemoval(" + recipe.type().getSimpleName() + ".class, \"removeListener\"); it may be private");
+      });
+    }
     if (isOnEventLoop && type.model().operations().stream()
         .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream())).map(OperationModel::plain)
         .anyMatch(method -> method != null && (method.mayBlock()

@@ -290,8 +290,8 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns an object whose ended listeners are removed by this method, as in {@code listenerRemoval(News.class,
-   * "removeListener")}. The host calls it in a turn when a listener's client has gone, and edits no collection itself.
-   * Name one method for each kind of listener.
+   * "removeListener")}. The host calls it in a turn when a listener's client has gone. Name one method for each kind of
+   * listener. A durable class that takes listeners needs this.
    *
    * @param type the class of the instance or of its children, or a supertype
    * @param method takes only the listener, and may be private. It must accept a listener that the object does not have
@@ -300,8 +300,10 @@ public final class SharedVerticle implements Deployable {
    */
   public SharedVerticle listenerRemoval(Class<?> type, String method) {
     requirePlain("listenerRemoval");
-    return changed(remote, typed,
-        new CallRules(rules.timeLimitMs(), rules.isReentrant(), rules.listenerRemoval().with(type, method)));
+    CallRules declared =
+        new CallRules(rules.timeLimitMs(), rules.isReentrant(), rules.listenerRemoval().with(type, method));
+    return recipe == null ? changed(remote, typed, declared)
+        : new SharedVerticle(declared, recipe.withListenerRemoval());
   }
 
   private void requirePlain(String option) {

@@ -60,8 +60,7 @@ public final class UsedMembers {
    * @param uses the same members, with their places
    * @param lambdas the places that make a lambda or a method reference, each with the method that has its code
    */
-  public record MethodBody(String method, Set<String> members, List<MemberUse> uses, List<MemberUse> lambdas,
-      List<CatchClause> catches) {
+  public record MethodBody(String method, Set<String> members, List<MemberUse> uses, List<MemberUse> lambdas) {
   }
 
   /**
@@ -72,10 +71,6 @@ public final class UsedMembers {
    * @param isDropped whether the next instruction discards its result
    */
   public record MemberUse(int at, int line, String member, boolean assigns, boolean isDropped) {
-  }
-
-  /** The class of exceptions that is caught for the instructions in a range, which excludes its end. */
-  public record CatchClause(int from, int to, String exception) {
   }
 
   private UsedMembers() {
@@ -158,13 +153,8 @@ public final class UsedMembers {
   private static MethodBody body(String name, ByteBuffer code, Uses pool, Map<Integer, String> codeOfLambdas) {
     int end = code.position(2 * Short.BYTES).getInt() + code.position(); // after the sizes of the stack and the frame
     int start = code.position();
-    List<CatchClause> catches = new ArrayList<>();
-    for (int left = code.position(end).getChar(); left > 0; left--) {
-      int from = code.getChar();
-      int to = code.getChar();
-      code.getChar(); // where the handler is
-      catches.add(new CatchClause(from, to, pool.classes.getOrDefault((int) code.getChar(), "").replace('/', '.')));
-    }
+    int handlers = code.position(end).getChar();
+    code.position(code.position() + handlers * 4 * Short.BYTES); // the table of exceptions
     NavigableMap<Integer, Integer> lines = lines(code, pool);
     List<MemberUse> uses = IntStream.range(start, end - Short.BYTES)
         .filter(at -> code.get(at) >= (byte) GET_STATIC && code.get(at) <= (byte) INVOKE_INTERFACE)
@@ -177,8 +167,7 @@ public final class UsedMembers {
         .mapToObj(at -> new MemberUse(at - start, lines.floorEntry(at - start).getValue(),
             codeOfLambdas.get(pool.callSites.get((int) code.getChar(at + 1))), false, false))
         .filter(use -> use.member != null).toList();
-    return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, lambdas,
-        catches);
+    return new MethodBody(name, uses.stream().map(MemberUse::member).collect(Collectors.toSet()), uses, lambdas);
   }
 
   /** Reads the attributes of the code. Returns each line by the place of its first instruction. */

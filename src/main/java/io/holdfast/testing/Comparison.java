@@ -66,7 +66,7 @@ public final class Comparison {
     model = RecipeDeployment.typeOf(recipe).model();
     layouts = recipe.isPerKey() ? new StateLayouts() : null;
     if (recipe.isPerKey()) {
-      PerKeyRules.check(recipe, model).ifPresent(warnings::add);
+      PerKeyRules.check(recipe, model);
     }
   }
 

@@ -4,11 +4,9 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.fields.CalledMethods;
-import io.holdfast.model.reference.ReferenceForms;
-import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.instance.Recipe;
+import io.holdfast.object.reference.ListenerRemoval;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,10 +28,9 @@ public final class PerKeyRules {
   /**
    * Checks a class before it has run.
    *
-   * @return a warning, if it has timers that may be right
    * @throws IllegalArgumentException if it cannot work
    */
-  public static Optional<String> check(Recipe recipe, TypeModel model) {
+  public static void check(Recipe recipe, TypeModel model) {
     if (!ActorNames.TYPE.matcher(recipe.name()).matches()) {
       throw new IllegalArgumentException("perKey cannot have the name '" + recipe.name() + "'; use up to 100 "
           + "lower-case letters, digits and underscores, a letter first");
@@ -41,8 +38,8 @@ public final class PerKeyRules {
     List<OperationModel> methods = model.operations().stream()
         .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream()))
         .filter(each -> each.plain() != null).toList();
-    methods.stream().filter(PerKeyRules::takesListener).findFirst().ifPresent(each -> {
-      throw new IllegalArgumentException(recipe.type().getName() + "." + each.method().getName() + " takes a "
+    ListenerRemoval.firstTakingListener(model).ifPresent(each -> {
+      throw new IllegalArgumentException(recipe.type().getName() + "." + each.getName() + " takes a "
           + "listener, which an object of perKey would lose when it is idle. " + USE_TOPIC + ", and name the other "
           + "methods in perKey");
     });
@@ -59,12 +56,5 @@ public final class PerKeyRules {
           + "may leave the heap when its call has ended: a callback in " + String.join("; a callback in ", late) + ". "
           + AWAIT_CHANGE + ". If the field need not be stored, name it in without");
     }
-    return Optional.empty();
-  }
-
-  /** An interface whose methods return Futures may also stand for a shared object, which is stored. */
-  private static boolean takesListener(OperationModel method) {
-    return method.parameters().stream().map(each -> ReferenceForms.listenerOf(each.conversion()))
-        .filter(Objects::nonNull).anyMatch(type -> !RemoteTypes.returnsFutures(type.getRawClass()));
   }
 }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -124,19 +123,14 @@ public final class PropertyChanges {
 
   /** Replaces its listeners with those among the parts. */
   public static void fill(Object support, Object parts) {
-    removeIf(support, any -> true);
+    PropertyChangeSupport own = (PropertyChangeSupport) support;
+    Stream.of(own.getPropertyChangeListeners()).forEach(own::removePropertyChangeListener);
     Object[] all = (Object[]) parts;
     for (int i = 1; i < all.length; i += 2) {
       PropertyChangeListener listener = (PropertyChangeListener) all[i + 1];
-      ((PropertyChangeSupport) support).addPropertyChangeListener(all[i] == null ? listener
+      own.addPropertyChangeListener(all[i] == null ? listener
           : new PropertyChangeListenerProxy((String) all[i], listener));
     }
-  }
-
-  public static void removeIf(Object support, Predicate<Object> listener) {
-    PropertyChangeSupport own = (PropertyChangeSupport) support;
-    Stream.of(own.getPropertyChangeListeners()).filter(each -> listener.test(unwrapped(each)))
-        .forEach(own::removePropertyChangeListener);
   }
 
   private static Object unwrapped(PropertyChangeListener listener) {

@@ -353,7 +353,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected void begins() {
-    references = newReferences(ownModel(), () -> instance, isDurable() ? ChildRule.COPY : ChildRule.SHARE,
+    references = newReferences(ownModel(), () -> instance, isDurable() ? ChildRule.REFUSE : ChildRule.SHARE,
         instance instanceof StateForm);
     warnIfItSeemsToBlock();
   }

@@ -44,6 +44,7 @@ public final class Recipe implements Cloneable {
   private FieldChoice fields;
   private Set<Class<?>> remote = Set.of();
   private JavaType typed;
+  private boolean removesListeners;
   private List<Hook<?>> hooks = List.of();
   private Supplier<Map<String, Object>> beans = Map::of;
 
@@ -164,6 +165,15 @@ public final class Recipe implements Cloneable {
   /** Gives it the objects of the application's container by their names. They are asked for after each factory call. */
   public Recipe withBeans(Supplier<Map<String, Object>> ofContainer) {
     return with(copy -> copy.beans = ofContainer);
+  }
+
+  /** Whether the deployment names a method that removes an ended listener. */
+  public boolean removesListeners() {
+    return removesListeners;
+  }
+
+  public Recipe withListenerRemoval() {
+    return with(copy -> copy.removesListeners = true);
   }
 
   public boolean hasHooks() {

@@ -6,11 +6,9 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.value.RefValue;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -124,10 +122,6 @@ final class Children {
     byId.values().stream().filter(each -> each.usedMs < sinceMs)
         .filter(each -> each.listeners.stream().allMatch(listener -> listener.hasEnded())).toList()
         .forEach(each -> end(each.id));
-  }
-
-  synchronized List<Object> instances() {
-    return new ArrayList<>(byInstance.keySet());
   }
 
   synchronized int size() {

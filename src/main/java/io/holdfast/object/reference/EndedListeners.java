@@ -2,94 +2,100 @@ package io.holdfast.object.reference;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.reference.ReferenceNames;
-import java.util.ArrayList;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides when ended listeners are removed from an instance. On the object's context, except for {@link #sweep}. */
+/** Gives ended listeners to the methods of a {@link ListenerRemoval}. On the object's context, but for a sweep. */
 final class EndedListeners {
-  /** The search is a call, so that it has the turn and the thread of the methods, and its result is stored. */
+  /** The sweep is a call, so that it has the turn and the thread of the methods, and its result is stored. */
   static final String OPERATION = ReferenceNames.SWEEP;
   private static final Logger log = LoggerFactory.getLogger(EndedListeners.class);
   private static final long LEAST_PAUSE_MS = 50;
   private static final long RETRY_MS = 2_000;
-  /** Keeps the searches of a large instance to a few percent of its time. */
-  private static final int VISITS_PER_MS = 100;
   /** In one turn. A declared method may search a long list for each listener, and other calls wait meanwhile. */
   private static final int MOST_REMOVALS = 200;
-  /** A field for one listener keeps an ended one without harm. */
+  /** Without a declaration, a class may keep a few without harm, or remove them by itself. */
   private static final int WORTH_A_WARNING = 100;
 
   private final ReferenceOwner owner;
-  private final DeclaredSweep declared;
-  private final Queue<RemoteListener> waiting = new ConcurrentLinkedQueue<>(); // for their first sweep
-  private List<RemoteListener> unswept = new ArrayList<>();
+  private final Queue<RemoteListener> waiting = new ConcurrentLinkedQueue<>();
   private boolean isPlanned;
   private boolean isStopped;
-  private volatile boolean hasWarned;
-  private volatile boolean wasComplete;
-  private volatile int visits;
   private volatile int remaining;
 
   EndedListeners(ReferenceOwner owner) {
     this.owner = owner;
-    declared = new DeclaredSweep(owner);
   }
 
   void add(RemoteListener ended) {
     waiting.add(ended);
-    unswept.add(ended);
     plan(LEAST_PAUSE_MS);
   }
 
   private void plan(long pauseMs) {
-    if (!isPlanned && !isStopped && !unswept.isEmpty()) {
+    if (!isPlanned && !isStopped && !waiting.isEmpty()) {
       isPlanned = true;
-      owner.host().clock().after(pauseMs + visits / VISITS_PER_MS, this::callSweep);
+      owner.host().clock().after(pauseMs, this::callSweep);
     }
   }
 
   private void callSweep() {
-    List<RemoteListener> these = unswept;
-    unswept = new ArrayList<>();
     owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
       isPlanned = false;
-      these.forEach(done.succeeded() && wasComplete ? each -> each.isSwept = true : unswept::add);
       plan(done.succeeded() ? LEAST_PAUSE_MS : RETRY_MS);
     }));
   }
 
-  void sweep(Object instance, Children children, ListenerUsage code) {
-    boolean isDeclared = owner.listenerRemoval().isDeclared();
-    for (int i = 0; !waiting.isEmpty() && (!isDeclared || i < MOST_REMOVALS); i++) {
+  /** In a turn. */
+  void sweep(Object instance) {
+    for (int i = 0; i < MOST_REMOVALS && !waiting.isEmpty(); i++) {
       RemoteListener listener = waiting.remove();
       listener.isForgotten = true;
-      if (isDeclared) {
-        declared.remove(listener, instance);
-      }
-    }
-    if (isDeclared) {
-      wasComplete = waiting.isEmpty();
-      remaining = declared.remaining();
-      return;
-    }
-    ListenerSweep sweep = new ListenerSweep(Stream.concat(Stream.of(instance), children.instances().stream()).toList(),
-        code);
-    wasComplete = sweep.isComplete();
-    visits = sweep.visits();
-    remaining = sweep.remaining().values().stream().mapToInt(Integer::intValue).sum();
-    if (wasComplete && remaining >= WORTH_A_WARNING && !hasWarned) {
-      hasWarned = true;
-      log.warn("'{}' keeps listeners whose clients have gone: {}. Name the method that removes one with "
-          + "SharedVerticle.listenerRemoval", owner.reference().name(), sweep.remaining());
+      List<Object> holders = listener.takeHolders(instance);
+      listener.proxies().forEach(proxy -> remove(proxy, holders, instance));
     }
   }
 
-  /** How many the latest search had to leave. */
+  /** A child without such a method may have given the listener to its parent. */
+  private void remove(Object proxy, List<Object> holders, Object instance) {
+    ListenerRemoval removal = owner.listenerRemoval();
+    Set<Object> asked = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    for (Object holder : holders) {
+      Object target = removal.methodsOf(holder, proxy).isEmpty() ? instance : holder;
+      List<Method> methods = removal.methodsOf(target, proxy);
+      if (methods.isEmpty()) {
+        stays("its deployment names no method of " + holder.getClass().getName() + " that takes a "
+            + proxy.getClass().getInterfaces()[0].getName() + "; name one with listenerRemoval()");
+      } else if (asked.add(target)) {
+        methods.forEach(method -> call(method, target, proxy));
+      }
+    }
+  }
+
+  private void call(Method method, Object target, Object proxy) {
+    try {
+      method.invoke(target, proxy);
+    } catch (InvocationTargetException | IllegalAccessException e) {
+      stays(method.getName() + " has thrown " + (e.getCause() == null ? e : e.getCause()).getClass().getName()
+          + "; let it accept any listener, also one that the object does not have");
+    }
+  }
+
+  private void stays(String why) {
+    if (++remaining == (owner.listenerRemoval().isDeclared() ? 1 : WORTH_A_WARNING)) {
+      log.warn("'{}' may keep a listener whose client has gone, because {}", owner.reference().name(), why);
+    }
+  }
+
+  /** How many could not be given to a method, or have made it throw. */
   int remaining() {
     return remaining;
   }

@@ -40,13 +40,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The children and listeners of one instance. Call it on the object's context; its scopes are thread-safe. */
 @ApiStatus.Internal
 public final class InstanceReferences {
-  private static final Logger log = LoggerFactory.getLogger(InstanceReferences.class);
   private static final JavaType CHORES = TypeFactory.defaultInstance().constructType(ReferenceChores.class);
   private static final String DROP = "drop";
   /** After a garbage collection that has made little room, listeners are refused for so long without another. */
@@ -62,13 +59,10 @@ public final class InstanceReferences {
   private final ChildRule rule;
   private final EndedListeners ended;
   private long nextCollectionMs = Long.MIN_VALUE;
-  private volatile boolean hasWarned;
 
   /** What becomes of a local object that is returned as a remote interface. */
   public enum ChildRule {
     SHARE,
-    /** For the stored objects of registered classes, whose programs rely on it. */
-    COPY,
     /** A child would not outlive the instance, unlike the rest of the object. */
     REFUSE
   }
@@ -207,14 +201,7 @@ public final class InstanceReferences {
     for (int i = 0; i < given.size(); i++) {
       passed += given.value(i) instanceof RefValue ? 1 : 0;
     }
-    if (passed == 0) {
-      return null;
-    }
-    String id = ReferenceNames.childCalledBy(call.operation());
-    Children.Child child = id == null ? null : children.find(id);
-    Object target = child == null ? instance.get() : child.instance;
-    Future<?> read = target == null ? Future.succeededFuture() : listeners.usage.read(target.getClass());
-    return read.isComplete() ? makeRoom(call.caller().session(), passed) : read;
+    return passed == 0 ? null : makeRoom(call.caller().session(), passed);
   }
 
   /** Only a garbage collection shows which listeners the instance has let go of, so one runs before a refusal. */
@@ -252,7 +239,7 @@ public final class InstanceReferences {
     return operation.method().getDeclaringClass() != ReferenceChores.class ? target : new ReferenceChores() {
       @Override
       public void removeEndedListeners() {
-        ended.sweep(target, children, listeners.usage);
+        ended.sweep(target);
       }
 
       @Override
@@ -346,11 +333,8 @@ public final class InstanceReferences {
       return owner.reference();
     } else if (rule == ChildRule.REFUSE) {
       throw new IllegalArgumentException(noChildren(type));
-    } else if (rule == ChildRule.COPY && !hasWarned) {
-      hasWarned = true;
-      log.warn("{}. Callers get a copy", noChildren(type));
     }
-    return rule == ChildRule.COPY ? null : children.export(local, model.children().modelOf(type), client);
+    return children.export(local, model.children().modelOf(type), client);
   }
 
   /** Returns the instance or the child that the reference means; null if it means another object. */

@@ -50,9 +50,7 @@ final class InstanceScope extends ReferenceScope {
       throw new IllegalArgumentException("but one function cannot stand for the methods "
           + String.join(", ", ListenerType.of(type).methods()) + "; pass an object that has them");
     }
-    Object target = of.targetOf(call);
-    RemoteListener listener = of.listeners.passedBy(call, target, reference,
-        of.listeners.usage.holdsWeakly(target.getClass()));
+    RemoteListener listener = of.listeners.passedBy(call, of.targetOf(call), reference);
     of.children.passed(ReferenceNames.childCalledBy(call.operation()), listener);
     return listener.as(type);
   }

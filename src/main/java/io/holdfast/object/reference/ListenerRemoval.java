@@ -1,19 +1,23 @@
 package io.holdfast.object.reference;
 
 import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.reference.ReferenceForms;
+import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The methods that a deployment has named for removing an ended listener. Immutable. */
 @ApiStatus.Internal
 public final class ListenerRemoval {
-  /** The host then guesses: see {@link ListenerSweep}. */
   public static final ListenerRemoval UNDECLARED = new ListenerRemoval(List.of());
 
   private final List<Remover> removers;
@@ -44,6 +48,15 @@ public final class ListenerRemoval {
   private static boolean takesListener(Method method) {
     return method.getParameterCount() == 1 && !method.isBridge() && !Modifier.isStatic(method.getModifiers())
         && (method.getParameterTypes()[0].isInterface() || method.getParameterTypes()[0] == Object.class);
+  }
+
+  /** A method that takes a listener. An interface whose methods return Futures may also stand for a shared object. */
+  public static Optional<Method> firstTakingListener(TypeModel model) {
+    return model.operations().stream().flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream()))
+        .filter(each -> each.plain() != null && each.parameters().stream()
+            .map(parameter -> ReferenceForms.listenerOf(parameter.conversion())).filter(Objects::nonNull)
+            .anyMatch(type -> !RemoteTypes.returnsFutures(type.getRawClass())))
+        .map(OperationModel::method).findFirst();
   }
 
   boolean isDeclared() {

@@ -41,7 +41,6 @@ final class ListenerTable {
       "(remove|unsubscribe|unregister|deregister|unlisten|unwatch|detach|delete|leave|off)(_.*)?");
 
   final ReferenceOwner owner;
-  final ListenerUsage usage;
   long bytes; // this and the rest: guarded by this
   int count;
   long durableBelow;
@@ -67,13 +66,12 @@ final class ListenerTable {
     this.owner = owner;
     this.sweep = sweep;
     writer = new EventWriter(ofEvents);
-    usage = new ListenerUsage(owner);
   }
 
   // ---------------------------------------------------------------- listeners come
 
   /** The listener that is an argument of this call of the instance or a child. */
-  synchronized RemoteListener passedBy(Call call, Object target, RefValue reference, boolean mayBeHeldWeakly) {
+  synchronized RemoteListener passedBy(Call call, Object target, RefValue reference) {
     String session = call.sender() instanceof Sender.Client ? call.caller().session() : null;
     RemoteListener listener;
     if (ReferenceNames.isListener(reference)) {
@@ -88,13 +86,10 @@ final class ListenerTable {
     }
     Mailbox.Registration known = listener.mailbox.registered.get(listener.id.value());
     String method = ReferenceNames.methodOf(call.operation());
-    ListenerRemoval removal = owner.listenerRemoval();
-    boolean isRemoval = removal.isRemoval(target, method);
-    if (removal.isDeclared()) {
-      listener.passedTo(target, isRemoval);
-    }
+    boolean isRemoval = owner.listenerRemoval().isRemoval(target, method);
+    listener.passedTo(target, isRemoval);
     known.additions = Math.max(0, known.additions + (isRemoval || REMOVES.matcher(method).matches() ? -1 : 1));
-    known.kept = known.additions > 0 && (mayBeHeldWeakly || known.kept != null) ? listener : null;
+    known.kept = known.additions > 0 ? listener : null;
     return listener;
   }
 
@@ -355,14 +350,12 @@ final class ListenerTable {
   }
 
   /**
-   * With a declared removal, every listener is kept alive, because the class may hold it weakly. This ends that for
-   * those that fill the limit of this session, so that a collection finds the ones that the class has dropped.
+   * Every listener is kept alive, because the class may hold it weakly. This ends that for those that fill the limit
+   * of this session, so that a collection finds the ones that the class has dropped.
    */
   synchronized void stopKeeping(String session) {
-    if (owner.listenerRemoval().isDeclared()) {
-      mailboxes.values().stream().filter(each -> count >= MOST || each.key.equals(ClientId.of(session)))
-          .forEach(each -> each.registered.values().forEach(known -> known.kept = null));
-    }
+    mailboxes.values().stream().filter(each -> count >= MOST || each.key.equals(ClientId.of(session)))
+        .forEach(each -> each.registered.values().forEach(known -> known.kept = null));
   }
 
   /** Ends a listener that its client no longer runs. On the object's context. */

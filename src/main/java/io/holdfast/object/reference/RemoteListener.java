@@ -1,8 +1,6 @@
 package io.holdfast.object.reference;
 
 import com.fasterxml.jackson.databind.JavaType;
-import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceHandler;
@@ -16,8 +14,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** A listener of a client, or a queue or object that listens, as the user's class has it. Thread-safe. */
 final class RemoteListener {
@@ -28,8 +24,6 @@ final class RemoteListener {
   final IntValue id;
   /** Whether its client has given it up, though the session continues. */
   volatile boolean isAbandoned;
-  /** Whether the instance's collections were searched for it after its end. */
-  volatile boolean isSwept;
   /**
    * Whether a state no longer names it. That changes only in the turn of a sweep, so the state never changes by itself,
    * and an instance that takes over before then knows it for one listener in all its places.
@@ -39,7 +33,7 @@ final class RemoteListener {
   volatile boolean isReplaced;
   private final RefValue stored;
   private final List<Stub> stubs = new ArrayList<>(1); // this and the rest: guarded by this
-  /** With a declared removal: how often the instance and each child have got it, and not as one to remove. */
+  /** How often the instance and each child have got it, and not as one to remove. */
   private Map<Object, Integer> holders = Map.of();
   private boolean isRestored; // so the instance has it, unless it was removed since
 
@@ -138,25 +132,12 @@ final class RemoteListener {
           case "hashCode" -> stored.name().hashCode();
           default -> "listener " + stored.name();
         };
-      } else if (isSwept && RmiErrors.areDeclaredBy(method)) {
-        throwIfCaught(method);
+      } else if (isForgotten && RmiErrors.areDeclaredBy(method)
+          && !mailbox.listeners.owner.listenerRemoval().isDeclared()) { // as in RMI, so the class can forget it
+        throw RmiErrors.of(new Unavailable("this listener has ended with its client; remove it"), method);
       }
       mailbox.listeners.emit(listener(), event, arguments);
       return method.getReturnType() == void.class ? null : Future.succeededFuture();
-    }
-
-    /** A class that catches the exception forgets the listener by itself. Any other would fail. */
-    private void throwIfCaught(Method method) throws Throwable {
-      Set<String> caught = mailbox.listeners.usage.caughtAround(proxy);
-      String why = "this listener has ended with its client; remove it";
-      for (HoldfastException cause : List.of(new ObjectGone(why), new Unavailable(why))) {
-        Throwable thrown = RmiErrors.of(cause, method);
-        // Not Throwable, which a try with resources catches too.
-        if (Stream.<Class<?>>iterate(thrown.getClass(), each -> each != Throwable.class, Class::getSuperclass)
-            .anyMatch(each -> caught.contains(each.getName()))) {
-          throw thrown;
-        }
-      }
     }
   }
 }

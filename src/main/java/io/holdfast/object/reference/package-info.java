@@ -10,11 +10,11 @@
  * beside the turns, and write nothing. An event that several listeners of a client get in a row is one
  * {@code PendingEvent}.
  *
- * <p><b>The class decides how long it has a listener.</b> Only it and waiting events refer to one strongly, so nobody
- * has to know which method removes it.
+ * <p><b>A listener lives until its client ends or removes it.</b> Any method may remove one, so at the limit a garbage
+ * collection finds those that the class has dropped.
  *
- * <p><b>An ended listener is removed in a turn.</b> {@code DeclaredSweep} calls the methods that the deployment has
- * named. Without any, {@code ListenerSweep} edits the collections that {@code ListenerUsage} takes for safe.
+ * <p><b>An ended listener is removed in a turn.</b> {@code EndedListeners} calls the methods that the deployment has
+ * named. The host never edits a user's collection.
  *
  * <p>The user's code calls listeners on any thread. The monitor of {@code ListenerTable} guards all mailboxes, and
  * neither a conversion nor an answer runs under it.
