@@ -22,14 +22,16 @@ class EmployeeTest {
 
   @Test
   void aRestoredEmployeeBehavesAsALocalOne() {
-    DurableKit kit = DurableKit.of(vertx -> SharedVerticle.durable("bob", Employee.class, Employee::new));
+    DurableKit kit = DurableKit.of(vertx -> SharedVerticle.durable("bob", Employee.class, Employee::new)
+        .listenerRemoval(Employee.class, "removeListener"));
     kit.call("raiseSalary", 10).randomCalls(50, 1);
     assertEquals(List.of(), kit.verify());   // no warnings
   }
 
   @Test
   void bobKeepsHisSalaryThroughARestart(Vertx vertx, @TempDir Path data) {
-    vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)).await();
+    vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)
+        .listenerRemoval(Employee.class, "removeListener")).await();
 
     assertEquals(1100, raiseOnANewHost(vertx, data));
     assertEquals(1210, raiseOnANewHost(vertx, data));   // a new Employee, with the stored fields

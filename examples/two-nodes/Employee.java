@@ -11,6 +11,10 @@ public class Employee {
     listeners.add(listener);
   }
 
+  void removeListener(Consumer<Long> listener) {
+    listeners.remove(listener);
+  }
+
   public long raiseSalary(int percent) {
     salary += salary * percent / 100;
     listeners.forEach(listener -> listener.accept(salary));

@@ -14,7 +14,8 @@ public class FirstNode {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await())); // an orderly stop at SIGTERM
 
     vertx.deployVerticle(HostVerticle.voter(Path.of("target/bob"), 1).bridge("127.0.0.1:7870")).await();
-    vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)).await();
+    vertx.deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)
+        .listenerRemoval(Employee.class, "removeListener")).await();
     System.out.println("bob is shared");
   }
 }

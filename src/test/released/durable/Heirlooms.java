@@ -70,6 +70,14 @@ public final class Heirlooms {
       changes.addPropertyChangeListener(listener);
     }
 
+    void forget(Consumer<String> listener) {
+      listeners.remove(listener);
+    }
+
+    void forget(PropertyChangeListener listener) {
+      changes.removePropertyChangeListener(listener);
+    }
+
     public void tell(Ear other) {
       ear = other;
     }
@@ -148,6 +156,7 @@ public final class Heirlooms {
   private static SharedVerticle declared(Class<?> type, SharedVerticle verticle) {
     return switch (type.getSimpleName()) {
       case "Heir" -> verticle.without("cache");
+      case "Bell" -> verticle.listenerRemoval(type, "forget");
       default -> verticle;
     };
   }

@@ -74,7 +74,7 @@ public final class TypeModel {
     Map<String, OperationModel> byName = new LinkedHashMap<>();
     all.stream().collect(Collectors.groupingBy(OperationModel::name, LinkedHashMap::new, Collectors.toList()))
         .forEach((its, same) -> byName.put(its, same.get(0).plain() == null
-            || same.size() == 1 && (same.get(0).plain().isOfSimpleClass() || methods.explain(its).isEmpty())
+            || same.size() == 1 && methods.explain(its).isEmpty()
             ? same.get(0) : OperationModel.overloaded(name, same, methods.explain(its))));
     for (OperationModel operation : all) {
       operation.formerly().forEach(former -> byOtherName.put(former, operation));
@@ -339,11 +339,6 @@ public final class TypeModel {
   /** Null unless it is a plain class. */
   public ChildTypes children() {
     return children;
-  }
-
-  /** Whether it is a simple plain class, as {@code model.plain} defines that. */
-  public boolean isSimpleClass() {
-    return byMethod.values().stream().allMatch(each -> each.plain() != null && each.plain().isOfSimpleClass());
   }
 
   /** The methods of a plain class, and why some cannot be called. */

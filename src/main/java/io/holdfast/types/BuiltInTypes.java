@@ -44,13 +44,11 @@ public final class BuiltInTypes {
 
   /**
    * Reads the type of a plain class. Clients choose their proxies by its name, so it gets a prefix if a built-in type
-   * has that name. A simple class keeps the name that it has had in all releases.
+   * has that name.
    */
   @ApiStatus.Internal
   public static ObjectType withDistinctName(String name, Function<String, ObjectType> reader) {
-    ObjectType type = reader.apply(name);
-    return type.model().isSimpleClass() || all().stream().noneMatch(each -> each.name().equals(name)) ? type
-        : reader.apply("plain_" + name);
+    return reader.apply(all().stream().anyMatch(each -> each.name().equals(name)) ? "plain_" + name : name);
   }
 
   private static List<ObjectType> read() {

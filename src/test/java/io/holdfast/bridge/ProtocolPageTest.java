@@ -117,6 +117,10 @@ class ProtocolPageTest extends BridgeHost {
       listeners.add(listener);
     }
 
+    void removeListener(Consumer<Long> listener) {
+      listeners.remove(listener);
+    }
+
     public long raiseSalary(int percent) {
       salary += salary * percent / 100;
       listeners.forEach(listener -> listener.accept(salary));
@@ -126,7 +130,8 @@ class ProtocolPageTest extends BridgeHost {
 
   @Test
   void aListenerGetsEachEventUntilAPollConfirmsIt() throws IOException {
-    await(vertx().deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)));
+    await(vertx().deployVerticle(SharedVerticle.durable("bob", Employee.class, Employee::new)
+        .listenerRemoval(Employee.class, "removeListener")));
     RawClient client = stranger();
     replay(client, lines("wire").subList(0, 4)); // the handshake
     List<String> shown = lines("wire listener");

@@ -79,6 +79,10 @@ class DashboardClusterTest {
     public void listen(Consumer<String> listener) {
       listeners.add(listener);
     }
+
+    void removeListener(Consumer<String> listener) {
+      listeners.remove(listener);
+    }
   }
 
   public static class Cart {
@@ -107,7 +111,8 @@ class DashboardClusterTest {
           .await();
       own.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(new JsonObject(arguments[0]))).await();
       own.deployVerticle(SharedVerticle.perKey("cart", Cart.class, key -> new Cart())).await();
-      own.deployVerticle(SharedVerticle.durable("orders", OrderBook.class, OrderBook::new)).await();
+      own.deployVerticle(SharedVerticle.durable("orders", OrderBook.class, OrderBook::new)
+          .listenerRemoval(OrderBook.class, "removeListener")).await();
       own.deployVerticle(SharedVerticle.singleton("mailer", Mailer.class, Mailer::new)).await();
       System.out.println("DEPLOYED");
     }

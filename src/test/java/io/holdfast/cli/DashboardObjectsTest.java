@@ -113,6 +113,10 @@ class DashboardObjectsTest {
       byText.put("@class", "not a class");
       visits.incrementAndGet();
     }
+
+    void removeListener(Runnable listener) {
+      listeners.remove(listener);
+    }
   }
 
   interface Visits {
@@ -170,7 +174,8 @@ class DashboardObjectsTest {
 
   @Test
   void itShowsTheFieldsOfAClassAsItsAuthorKnowsThem() throws Exception {
-    await(vertx.deployVerticle(SharedVerticle.durable("yard", Yard.class, Yard::new)));
+    await(vertx.deployVerticle(SharedVerticle.durable("yard", Yard.class, Yard::new)
+        .listenerRemoval(Yard.class, "removeListener")));
     await(await(SharedObjects.connect(vertx)).existing(Visits.class, "yard").visit(() -> { }));
     try (Program program = new Program(vertx, port)) {
       String cookie = program.prove(KEY, new JsonObject()).headers().get("set-cookie").split(";")[0];

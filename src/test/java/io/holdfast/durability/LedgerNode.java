@@ -60,6 +60,10 @@ public final class LedgerNode {
     public void listen(Consumer<Long> listener) {
       listeners.add(listener);
     }
+
+    void removeListener(Consumer<Long> listener) {
+      listeners.remove(listener);
+    }
   }
 
   public interface LedgerView {
@@ -122,7 +126,8 @@ public final class LedgerNode {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
     if (arguments[0].equals("voter")) {
       vertx.deployVerticle(HostVerticle.voter(Path.of("data"), 3)).await();
-      vertx.deployVerticle(SharedVerticle.durable("ledger", Ledger.class, Ledger::new)).await();
+      vertx.deployVerticle(SharedVerticle.durable("ledger", Ledger.class, Ledger::new)
+          .listenerRemoval(Ledger.class, "removeListener")).await();
       System.out.println("shared");
     } else {
       new LedgerNode(SharedObjects.connect(vertx).await()).call();

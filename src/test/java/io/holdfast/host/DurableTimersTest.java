@@ -109,6 +109,10 @@ class DurableTimersTest extends HostPerTest {
       listeners.add(listener);
     }
 
+    void removeListener(Consumer<String> listener) {
+      listeners.remove(listener);
+    }
+
     void tick() {
       context.owner().setTimer(1, again -> tick());
     }
@@ -126,7 +130,8 @@ class DurableTimersTest extends HostPerTest {
   }
 
   private SharedVerticle auction(String name) {
-    return SharedVerticle.durable(name, Auction.class, () -> auction = new Auction()).reading("running", "peek");
+    return SharedVerticle.durable(name, Auction.class, () -> auction = new Auction())
+        .listenerRemoval(Auction.class, "removeListener").reading("running", "peek");
   }
 
   private String deploy(SharedVerticle verticle, ThreadingModel model) {
@@ -162,13 +167,15 @@ class DurableTimersTest extends HostPerTest {
       WAYS.forEach(way -> made.closeAfter(way, HOUR_MS));
       made.tick();
       return made;
-    }), model);
+    })
+        .listenerRemoval(Auction.class, "removeListener"), model);
     assertThat(await(objects.call("lamp", "with_timeouts"))).isEqualTo(Value.of(true));
     await(objects.call("lamp", "open_later", "none", 0));
   }
 
   private static DurableKit kit() {
-    return DurableKit.of(own -> SharedVerticle.durable("lamp", Auction.class, Auction::new).reading("peek"));
+    return DurableKit.of(own -> SharedVerticle.durable("lamp", Auction.class, Auction::new)
+        .listenerRemoval(Auction.class, "removeListener").reading("peek"));
   }
 
   @Test

@@ -50,6 +50,10 @@ class MetricsTest {
       listener.run();
     }
 
+    void removeListener(Runnable listener) {
+      // it keeps none
+    }
+
     public Drawer drawer() {
       return () -> 7;
     }
@@ -154,7 +158,8 @@ class MetricsTest {
 
   @Test
   void aClientThatListensCallsNothingThatIsMissing() {
-    await(vertx.deployVerticle(SharedVerticle.durable("till", Till.class, Till::new, "onSale")));
+    await(vertx.deployVerticle(SharedVerticle.durable("till", Till.class, Till::new, "onSale")
+        .listenerRemoval(Till.class, "removeListener")));
     Promise<Void> heard = Promise.promise();
     await(objects.existing(Sales.class, "till").onSale(heard::complete));
     await(heard.future());

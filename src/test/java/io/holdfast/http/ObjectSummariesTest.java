@@ -41,6 +41,10 @@ class ObjectSummariesTest extends HttpHost {
     public void listen(Runnable listener) {
       listeners.add(listener);
     }
+
+    void removeListener(Runnable listener) {
+      listeners.remove(listener);
+    }
   }
 
   interface Listening {
@@ -54,7 +58,8 @@ class ObjectSummariesTest extends HttpHost {
 
   @BeforeAll
   void deploy() {
-    await(vertx().deployVerticle(SharedVerticle.durable("book", Book.class, Book::new)));
+    await(vertx().deployVerticle(SharedVerticle.durable("book", Book.class, Book::new)
+        .listenerRemoval(Book.class, "removeListener")));
     await(vertx().deployVerticle(SharedVerticle.singleton("desk", Book.class, Book::new)));
     await(vertx().deployVerticle(SharedVerticle.perKey("cart", Book.class, key -> new Book(), "add")));
     await(vertx().deployVerticle(SharedVerticle.ofPlain("note", new Book())));

@@ -21,6 +21,10 @@ class PollScriptsTest {
     public void add(Consumer<String> listener) {
       listeners.add(listener);
     }
+
+    void removeListener(Consumer<String> listener) {
+      listeners.remove(listener);
+    }
   }
 
   /** A client must ignore the first list for a listener whose call was still open when it polled. */
@@ -29,7 +33,8 @@ class PollScriptsTest {
     SimulatedCluster.run(Seeds.of(0), 1, cluster -> {
       SimulatedHost at = cluster.leader();
       cluster.world.await("a deployment",
-          at.ask(host -> host.vertx().deployVerticle(SharedVerticle.durable("bell", Bell.class, Bell::new))));
+          at.ask(host -> host.vertx().deployVerticle(SharedVerticle.durable("bell", Bell.class, Bell::new)
+              .listenerRemoval(Bell.class, "removeListener"))));
       SimulatedClient client = cluster.client(at, 60_000);
       Value stream = ((DictValue) cluster.world.await("a poll",
           client.call("bell", ReferenceNames.EVENTS, Value.of("ended"), Value.of(0)))).get("stream");

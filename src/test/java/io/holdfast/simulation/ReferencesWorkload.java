@@ -65,6 +65,10 @@ final class ReferencesWorkload extends Workload {
       listeners.add(listener);
     }
 
+    void removeListener(Consumer<String> listener) {
+      listeners.remove(listener);
+    }
+
     public boolean say(String id) {
       listeners.forEach(each -> each.accept(id));
       return ids.add(id);
@@ -109,7 +113,8 @@ final class ReferencesWorkload extends Workload {
   private void deploy(SimulatedHost at) {
     if (at.log != null) {
       at.entrance.execute(() -> {
-        at.host().vertx().deployVerticle(SharedVerticle.durable(ROOM, Room.class, Room::new));
+        at.host().vertx().deployVerticle(SharedVerticle.durable(ROOM, Room.class, Room::new)
+            .listenerRemoval(Room.class, "removeListener"));
         at.host().vertx().deployVerticle(SharedVerticle.singleton(DESK, Desk.class, Desk::new));
       });
     }

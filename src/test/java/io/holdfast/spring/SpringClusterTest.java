@@ -54,6 +54,10 @@ class SpringClusterTest {
       listeners.add(listener);
       listener.accept(rings);
     }
+
+    void removeListener(Consumer<Long> listener) {
+      listeners.remove(listener);
+    }
   }
 
   public interface BellView {
@@ -76,7 +80,8 @@ class SpringClusterTest {
 
     @Bean
     SharedVerticle bell() {
-      return SharedVerticle.durable("bell", Bell.class, () -> new Bell(this));
+      return SharedVerticle.durable("bell", Bell.class, () -> new Bell(this))
+          .listenerRemoval(Bell.class, "removeListener");
     }
   }
 

@@ -92,11 +92,16 @@ class DurableKitTest {
     public void listen(Consumer<String> listener) {
       note = listener;
     }
+
+    void removeListener(Consumer<String> listener) {
+      note = note == listener ? null : note;
+    }
   }
 
   @Test
   void whatAHostRefusesFails() {
-    DurableKit.Deployment desk = vertx -> SharedVerticle.durable("desk", Desk.class, Desk::new);
+    DurableKit.Deployment desk = vertx -> SharedVerticle.durable("desk", Desk.class, Desk::new)
+        .listenerRemoval(Desk.class, "removeListener");
     assertThatThrownBy(() -> DurableKit.verifyAll(List.of(DurableKit.of(desk).call("write"),
         DurableKit.of(desk).call("drawer"), DurableKit.of(vertx -> catalog().without("indx")))))
         .hasMessageContainingAll("write(): a host refuses it", "its field note holds a java.io.StringWriter",
@@ -159,7 +164,8 @@ class DurableKitTest {
 
   @Test
   void aWrongUseIsRefusedWithItsRemedy() {
-    DurableKit.Deployment desk = vertx -> SharedVerticle.durable("desk", Desk.class, Desk::new);
+    DurableKit.Deployment desk = vertx -> SharedVerticle.durable("desk", Desk.class, Desk::new)
+        .listenerRemoval(Desk.class, "removeListener");
     Catalog outside = new Catalog();
     Map.of("has no operation 'ad'", DurableKit.of(vertx -> catalog()).call("ad", "tea"),
         "item", DurableKit.of(vertx -> catalog()).call("add"),

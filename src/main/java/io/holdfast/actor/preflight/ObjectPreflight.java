@@ -25,6 +25,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -33,11 +34,11 @@ import org.jetbrains.annotations.ApiStatus;
  * Gives the stored states of durable objects, keys and singletons to their new classes, on this machine. Blocks.
  *
  * @param typeNames names the type as a deployment does. It throws if a host would refuse the class
- * @param keyRules throws likewise for a class with an object for each key, or gives a warning
+ * @param keyRules throws likewise for a class with an object for each key
  */
 @ApiStatus.Internal
 public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames,
-    Function<Recipe, Optional<String>> keyRules, Findings report) {
+    Consumer<Recipe> keyRules, Findings report) {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
 
@@ -64,7 +65,7 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     try {
       type = typeNames.apply(recipe);
       if (recipe.isPerKey()) {
-        keyRules.apply(recipe).ifPresent(sentence -> report.warn(name, OBJECT, OBJECT, 1, sentence));
+        keyRules.accept(recipe);
         return () -> checkKeys(recipe);
       }
     } catch (HoldfastException | IllegalArgumentException | LinkageError refused) {

@@ -65,10 +65,7 @@ final class OfferedClass implements Offer {
   public Map<String, HostedClass> classes() {
     Map<String, HostedMethod> methods = new LinkedHashMap<>();
     model.operations().forEach(each -> methods.put(each.name(), new HostedMethod(each.doc(), each.reads())));
-    if (!model.methods().leftOut().isEmpty() || !model.isSimpleClass()
-        || model.operations().stream().anyMatch(each -> each.plain().shape().takesProxy())) {
-      model.methods().reasons().forEach((signature, why) -> methods.put(signature, new HostedMethod(why, false)));
-    }
+    model.methods().reasons().forEach((signature, why) -> methods.put(signature, new HostedMethod(why, false)));
     return Map.of(name, new HostedClass("", methods));
   }
 

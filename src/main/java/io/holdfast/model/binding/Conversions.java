@@ -84,7 +84,6 @@ public final class Conversions {
   private boolean hasReferences;
   private boolean hasBeans;
   private boolean hasSecondForm;
-  private boolean hasNewerKinds;
 
   public Conversions(TypeUse use) {
     this(use, any -> false);
@@ -213,21 +212,16 @@ public final class Conversions {
     hasBeans = true;
     Supplier<Conversion> usual = () -> BeanConversion.of(type, this, use.reads);
     if (DataObjectConversion.isOne(type.getRawClass())) {
-      if (BeanConversion.isOfVertx(type.getRawClass()) || orNull(usual) == null) {
-        noteNewerKind();
-      } else {
+      if (!BeanConversion.isOfVertx(type.getRawClass()) && orNull(usual) != null) {
         noteSecondForm();
       }
       return new DataObjectConversion(type);
     } else if (!SealedConversion.isOfKotlin(type)) {
       return usual.get();
     } else if (use.reads) {
-      noteNewerKind();
       return new SealedConversion(type, this);
     }
-    boolean before = hasNewerKinds; // any abstract type can be a result
     Conversion tagged = orNull(() -> new SealedConversion(type, this));
-    hasNewerKinds = before;
     return tagged != null ? tagged : usual.get();
   }
 
@@ -241,15 +235,6 @@ public final class Conversions {
       found.putAll(before);
       return null;
     }
-  }
-
-  public void noteNewerKind() {
-    hasNewerKinds = true;
-  }
-
-  /** Returns true if version 0.7 refused one of the types so far. That decides whether a plain class is simple. */
-  public boolean hasNewerKinds() {
-    return hasNewerKinds;
   }
 
   public void noteSecondForm() {

@@ -45,14 +45,16 @@ public final class BlockingCode {
       CountDownLatch.class, CyclicBarrier.class, Phaser.class, Exchanger.class,
       java.util.concurrent.locks.Condition.class);
 
+  final boolean isSaidToBeThreadSafe;
   private final List<Class<?>> lineage;
   private final AtomicBoolean isExamined = new AtomicBoolean();
   private volatile Boolean blocks; // null until the class files are read
 
-  BlockingCode(Class<?> type, boolean isSimple) {
+  BlockingCode(Class<?> type, boolean isSaidToBeThreadSafe) {
+    this.isSaidToBeThreadSafe = isSaidToBeThreadSafe;
     lineage = Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass)
         .toList();
-    blocks = isSynchronizer() ? Boolean.TRUE : isSimple ? Boolean.FALSE : null;
+    blocks = isSynchronizer() ? Boolean.TRUE : null;
   }
 
   public static boolean isInterruptible(Method method) {

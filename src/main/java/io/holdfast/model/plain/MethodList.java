@@ -41,10 +41,10 @@ public record MethodList(SortedMap<String, String> reasons) {
         .collect(Collectors.joining(". "));
   }
 
-  /** Kotlin compiles {@code pay} to {@code pay-abc123}. A simple class shares that name, as it always has. */
+  /** Kotlin compiles {@code pay} to {@code pay-abc123}. */
   private String explainRenamed(String name) {
     return reasons.subMap(name + "-", name + ".").entrySet().stream()
-        .map(each -> name + " is not shared: " + (each.getValue().isEmpty() ? RENAMED : each.getValue())).distinct()
+        .map(each -> name + " is not shared: " + each.getValue()).distinct()
         .collect(Collectors.joining(". "));
   }
 

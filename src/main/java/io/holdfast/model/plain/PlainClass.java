@@ -2,7 +2,6 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.holdfast.model.Names;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
@@ -22,7 +21,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +44,7 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class PlainClass {
   private static final Logger log = LoggerFactory.getLogger(PlainClass.class);
-  /** Among the exposed names, this asks for every method that can work, also of a simple class. */
+  /** Among the exposed names, this asks for every method, and says that calls may overlap while one waits. */
   private static final String EVERY = "*";
   /** Python's proxies put the names into source code. */
   private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
@@ -59,14 +57,11 @@ public final class PlainClass {
   private final Set<Class<?>> remote;
   private final FrameworkProxy proxy; // null unless a framework has generated the class
   private final JavaType generic;
-  private final boolean isSimple;
   private final BlockingCode blocking;
   private final ItemTypes items;
   private final CallersTypes callersTypes; // null unless type arguments are unknown
-  private final Conversions arguments = new Conversions(Conversions.TypeUse.ANY);
   private final List<PlainMethod> callable = new ArrayList<>();
   private final SortedMap<String, String> reasons = new TreeMap<>();
-  private final Set<Method> withLazyResult = new HashSet<>();
 
   /**
    * Reads a class.
@@ -86,11 +81,11 @@ public final class PlainClass {
    * @param typed the class or a supertype, with its type arguments; null for none
    */
   public PlainClass(Class<?> type, Object instance, Set<String> exposed, Set<Class<?>> remote, JavaType typed) {
-    this(TypeFactory.defaultInstance().constructType(type), instance, exposed, null, remote, typed, null);
+    this(TypeFactory.defaultInstance().constructType(type), instance, exposed, Set.of(), remote, typed, null);
   }
 
   /**
-   * @param reading the Java names of the methods that only read; null for the rules of simple classes
+   * @param reading the Java names of the methods that only read
    * @param ofParent null unless the type is the interface of a child
    */
   private PlainClass(JavaType own, Object instance, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
@@ -104,7 +99,7 @@ public final class PlainClass {
       TypeArguments.requireFit(erased, typed);
     }
     generic = typed == null ? erased : TypeArguments.applyTo(erased, typed);
-    this.reading = reading == null ? Set.of() : reading;
+    this.reading = reading;
     List<Method> present = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
         .filter(each -> !StateModel.isOfForm(type, each))
@@ -112,23 +107,16 @@ public final class PlainClass {
         .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
     List<Method> all = proxy == null ? present : present.stream().flatMap(each -> proxy.declarationOf(each)
         .or(() -> Optional.of(each).filter(named -> exposed.contains(named.getName()))).stream()).distinct().toList();
-    List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
-    isSimple = reading == null && typed == null
-        && isSimple(present.stream().filter(each -> !each.isBridge()).toList(), exposed);
-    blocking = ofParent != null ? ofParent : new BlockingCode(type, isSimple);
-    items = isSimple ? null : typed == null ? new ItemTypes(generic, instance) : new ItemTypes(erased, typed, false);
-    callersTypes = typed == null && CallersTypes.matterFor(generic) && (isSimple || !items.haveContents())
+    blocking = ofParent != null ? ofParent : new BlockingCode(type, exposed.contains(EVERY));
+    items = typed == null ? new ItemTypes(generic, instance) : new ItemTypes(erased, typed, false);
+    callersTypes = typed == null && CallersTypes.matterFor(generic) && !items.haveContents()
         ? new CallersTypes(generic, instance != null) : null;
-    (isSimple && proxy == null ? declared : withoutOverridden(all)).forEach(this::read);
+    withoutOverridden(all).forEach(this::read);
     leaveOut(this::spoilsRead, "it takes a reference, and may write although its overloads only read; rename it, or "
         + "mark it @Operation(reads = true)");
     if (ofParent == null && AutoCloseable.class.isAssignableFrom(type)) { // the host never closes a child
       leaveOutUnlessNamed("close", "the host calls it when the instance ends, and a caller would close the object for "
           + "everybody");
-    }
-    if (isSimple && declared.size() < all.size()) {
-      withoutOverridden(all).forEach(each -> reasons.putIfAbsent(Signatures.of(each), "it is inherited from a class "
-          + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
     }
     exposed.stream().filter(name -> !name.equals(EVERY)).sorted().forEach(name -> requireCallable(name, all));
     if (generic.isTypeOrSubTypeOf(IdentityHashMap.class)) {
@@ -143,7 +131,7 @@ public final class PlainClass {
     }
   }
 
-  /** Reads a class of which nothing is guessed, so no class is simple. Throws as the constructor does. */
+  /** Reads the class of a durable object or a singleton. Throws as the constructor does. */
   public static PlainClass asDeclared(Class<?> type, Set<String> exposed, Set<String> reading, Set<Class<?>> remote,
       JavaType typed) {
     return new PlainClass(TypeFactory.defaultInstance().constructType(type), null, exposed, reading, remote, typed,
@@ -167,7 +155,7 @@ public final class PlainClass {
 
   /** For a worker, which gets one call of an object at a time: nobody could end the wait of a {@code take}. */
   public PlainClass forWorker() {
-    leaveOut(each -> !isSimple && blocking.isSynchronizer() && each.isInterruptible()
+    leaveOut(each -> blocking.isSynchronizer() && each.isInterruptible()
         && !List.of(each.form().method().getParameterTypes()).contains(TimeUnit.class), "it waits for another call, "
         + "but a worker runs one at a time; share the object in a host, or call a method with a timeout");
     leaveOut(PlainMethod::takesReferences, "a class in a worker takes no listeners or proxies; share the object in a "
@@ -222,24 +210,6 @@ public final class PlainClass {
 
   private boolean isOpen(Class<?> owner) {
     return owner.getModule().isOpen(owner.getPackageName(), getClass().getModule());
-  }
-
-  private boolean isSimple(List<Method> methods, Set<String> exposed) {
-    Set<String> names = new HashSet<>();
-    return isOpen(type) && methods.stream().map(Method::getName).toList().containsAll(exposed)
-        && methods.stream().map(each -> Names.snakeCase(each.getName()))
-            .allMatch(name -> names.add(name) && !CommonNames.isShared(name) && !CommonNames.RESERVED.contains(name))
-        && methods.stream().allMatch(this::hasOnlyValues);
-  }
-
-  private boolean hasOnlyValues(Method method) {
-    try {
-      Conversions results = new Conversions(Conversions.TypeUse.PLAIN_RESULT);
-      MethodForm.of(generic, method, arguments, returned -> results.of(MethodForm.awaited(returned)));
-      return !arguments.hasNewerKinds() && !results.hasNewerKinds();
-    } catch (IllegalArgumentException | LinkageError | TypeNotPresentException noValue) {
-      return false;
-    }
   }
 
   // ---------------------------------------------------------------- inheritance
@@ -298,27 +268,22 @@ public final class PlainClass {
     try {
       ResultShape.requireNoCoroutine(method);
       ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
-      if (shape.hasLazy()) {
-        withLazyResult.add(method);
-      }
-      Conversions parameters = isSimple ? arguments : new Conversions(Conversions.TypeUse.ANY, this::isRemote);
+      Conversions parameters = new Conversions(Conversions.TypeUse.ANY, this::isRemote);
       MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
       boolean takesReferences = parameters.hasReferences()
           || form.parameters().stream().anyMatch(each -> ReferenceForms.listenerOf(each) != null);
-      if (!isSimple) {
-        requireWorksRemotely(method);
-      }
-      if ((!isSimple || proxy != null) && Stream.of(method.getGenericParameterTypes())
+      requireWorksRemotely(method);
+      if (Stream.of(method.getGenericParameterTypes())
           .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
         throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
       }
       List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
           .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
-      MethodForm typed = isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name()));
+      MethodForm typed = items.applyTo(form).named(CommonNames.unreserved(form.name()));
       callable.add(new PlainMethod(callersTypes == null ? typed : callersTypes.applyTo(typed),
           ExpectedValue.around(handleOf(method, overridden), overridden), shape,
           overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
-          BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple,
+          BlockingCode.isInterruptible(method), mayFillArray(method, shape),
           reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null,
           callersTypes));
       reasons.put(Signatures.of(method), "");
@@ -367,13 +332,8 @@ public final class PlainClass {
           .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no public method '" + name
               + "' to expose" + (Stream.of(type.getMethods()).anyMatch(each -> each.getName().startsWith(name + "-"))
                   ? ": " + MethodList.RENAMED : "")));
-      IllegalArgumentException refusal = MethodForm.refusal(leftOut, reasons.get(Signatures.of(leftOut))
+      throw MethodForm.refusal(leftOut, reasons.get(Signatures.of(leftOut))
           + "; or leave the method out of those to expose");
-      if (proxy == null && !withLazyResult.contains(leftOut)) {
-        throw refusal;
-      }
-      // Version 0.7 did not see these type arguments, and the deployments that it accepted must still start.
-      log.warn("{}", refusal.getMessage());
     }
   }
 }

@@ -5,7 +5,6 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.Operation;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -27,7 +26,6 @@ import org.jetbrains.annotations.ApiStatus;
  * A method of a plain class that can be called.
  *
  * @param overloads the parameter types by which callers name it: its own, and those of the methods that it overrides
- * @param isOfSimpleClass see the rules of this package
  * @param isSaidToRead whether its deployment says that it changes nothing
  * @param takesReferences whether a parameter is a listener, or can hold a proxy
  * @param returnsReference whether its result is declared as a remote interface
@@ -36,9 +34,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
-    BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass,
-    boolean isSaidToRead, boolean takesReferences, boolean returnsReference, boolean isBehindProxy,
-    CallersTypes callersTypes) {
+    BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isSaidToRead,
+    boolean takesReferences, boolean returnsReference, boolean isBehindProxy, CallersTypes callersTypes) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 
@@ -75,7 +72,7 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
   /** Nobody can mark the JDK's methods, and the dashboard shows only what it knows to be a read. */
   public boolean isKnownToRead() {
     Class<?> owner = form.method().getDeclaringClass();
-    return !isOfSimpleClass && owner.getName().startsWith("java.util.")
+    return owner.getName().startsWith("java.util.")
         && (owner.getPackageName().endsWith(".atomic") ? form.name().matches("get|sum")
             : form.name().matches("size|to_array|entry_set"));
   }
@@ -93,12 +90,9 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
         || BlockingQueue.class.isAssignableFrom(owner) && owner.getModule() == BlockingQueue.class.getModule();
   }
 
-  /**
-   * Describes the field that makes the method keep its object's turn while it waits. Only a simple class has one: it
-   * may have been written for 0.6, which never began a call during another.
-   */
+  /** Describes the field that makes the method keep its object's turn while it waits, because calls could race. */
   public Optional<String> fieldThatNeedsTurn(Object instance) {
-    return isOfSimpleClass ? SafeFields.firstUnsafe(instance) : Optional.empty();
+    return blocking.isSaidToBeThreadSafe ? Optional.empty() : SafeFields.firstUnsafe(instance);
   }
 
   private static Value arraysIn(Object[] arguments) {
@@ -115,20 +109,7 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
       return ResultShape.collect(form.name(), result, itemWriter(scope));
     } else if (result != target || isImmutable(target) || returnsReference && !shape.takesProxy()) {
       return result;
-    } else if (!isOfSimpleClass || returnsReference && scope != ReferenceScope.NONE
-        || overload != null && overload.endsWith(Signatures.FLUENT)) {
-      return itself(overload);
     }
-    try {
-      return ResultLimit.convert(result, form.result()::toValue);
-    } catch (ResultLimit.Oversized e) {
-      throw e.afterRunOf(form.name());
-    } catch (IllegalArgumentException noCopy) {
-      return itself(overload);
-    }
-  }
-
-  private static Value itself(String overload) {
     return Signatures.UNCHAINED.equals(overload) ? Value.none() : ITSELF;
   }
 

@@ -37,16 +37,15 @@ final class SafeFields {
     SafeFields search = new SafeFields();
     search.seen.add(instance);
     try {
-      boolean isGuarded = isMonitor(instance.getClass());
-      return fieldsOf(instance.getClass())
-          .filter(field -> !isSteady(field) || !isGuarded && !search.holdsSafeValue(field, instance)).findFirst()
+      return isMonitor(instance.getClass()) ? Optional.empty() : fieldsOf(instance.getClass())
+          .filter(field -> !isSteady(field) || !search.holdsSafeValue(field, instance)).findFirst()
           .map(field -> "the field '" + field.getName() + "'");
     } catch (LinkageError missing) {
       return Optional.of("a field whose class is missing");
     }
   }
 
-  /** If all methods are synchronized, no two threads use what the fields hold at the same time. */
+  /** If all methods are synchronized, no two threads use the fields at the same time. */
   private static boolean isMonitor(Class<?> type) {
     return Stream.of(type.getMethods())
         .filter(each -> !each.isBridge() && !PlainClass.isOfObject(each) && !Modifier.isStatic(each.getModifiers()))

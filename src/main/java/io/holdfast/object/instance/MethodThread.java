@@ -19,12 +19,10 @@ enum MethodThread {
    */
   static MethodThread of(PlainMethod method, boolean onWorker, boolean allowsOwn) {
     if (onWorker) {
-      return allowsOwn && !method.isOfSimpleClass() && method.blocking().isSynchronizer() ? OWN : WORKER;
+      return allowsOwn && method.blocking().isSynchronizer() ? OWN : WORKER;
     } else if (!method.blocking().blocks() && !method.isInterruptible()) {
       return EVENT_LOOP;
-    } else if (allowsOwn) {
-      return OWN;
     }
-    return method.isOfSimpleClass() ? EVENT_LOOP : WORKER;
+    return allowsOwn ? OWN : WORKER;
   }
 }

@@ -1,10 +1,7 @@
 package io.holdfast.client.plain;
 
-import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LogLines;
 import java.beans.PropertyChangeEvent;
 import java.beans.PropertyChangeListener;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.swing.DefaultBoundedRangeModel;
 import javax.swing.event.ChangeListener;
-import javax.swing.event.EventListenerList;
 import org.junit.jupiter.api.Test;
 
 /** The arguments of events have the classes that a local listener would get. */
@@ -119,25 +115,6 @@ class EventTypesTest extends WithHost {
     slider.addChangeListener(event -> heard.add(((Slider) event.getSource()).getValue()));
     slider.setValue(42);
     heard.expect(42);
-  }
-
-  @Test
-  void anEndedListenerLeavesAnEventListenerList() {
-    String name = share(new Object() {
-      private final EventListenerList listeners = new EventListenerList();
-
-      public void move(MoveListener listener) {
-        listeners.add(MoveListener.class, listener);
-      }
-
-      public int count() {
-        return listeners.getListenerCount();
-      }
-    });
-    SharedObjects client = connect(port);
-    client.blocking().<Robot>existing(Robot.class, name).move(new Heard()::add);
-    await(client.close());
-    until("it is removed", () -> call(name, "count").equals(0L));
   }
 
   @Test

@@ -88,7 +88,7 @@ class GenericClassesTest extends WithHost {
 
   @Test
   @SuppressWarnings("unchecked") // the class of a view is raw
-  void aViewGivesNestedTypesToASimpleClass() {
+  void aViewGivesNestedTypesToAClassWithoutOverloads() {
     Slot<Set<Short>> slot = new Slot<>();
     SlotView<Set<Short>> view = objects.existing(SlotView.class, share(slot),
         new TypeReference<Set<Short>>() { }.getType());

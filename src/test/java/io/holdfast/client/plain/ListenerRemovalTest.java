@@ -31,7 +31,7 @@ class ListenerRemovalTest extends WithHost {
     Future<Void> dismiss();
   }
 
-  /** No guess could remove a member, and the guess would take the listener out of the guest book. */
+  /** Only the class knows that a member goes with its listener, and that the guest book keeps it. */
   public static class Club {
     private final List<Member> members = new ArrayList<>();
     private final List<Consumer<String>> guestBook = new ArrayList<>();

@@ -100,7 +100,7 @@ class ListenersTest extends WithHost {
 
   @BeforeEach
   void shareNews() {
-    name = share(new News());
+    name = share(new News(), deployment -> deployment.listenerRemoval(News.class, "removeListener"));
     client = connect(port);
     feed = client.existing(Feed.class, name);
     heard = new Heard().withNoticesOf(client);
@@ -332,7 +332,8 @@ class ListenersTest extends WithHost {
 
   @Test
   void theJdksPropertyChangeSupportWorksUnmodified() {
-    String support = share(new PropertyChangeSupport("bean"));
+    String support = share(new PropertyChangeSupport("bean"),
+        deployment -> deployment.listenerRemoval(PropertyChangeSupport.class, "removePropertyChangeListener"));
     Bound bound = client.blocking().existing(Bound.class, support);
     PropertyChangeListener all = event -> heard.add(List.of(event.getSource(), event.getOldValue(),
         event.getNewValue()));
@@ -343,8 +344,9 @@ class ListenersTest extends WithHost {
     bound.fireIndexedPropertyChange("row", 7, "a", "b");
     heard.expect(List.of(bound, 1, 2), 7);
 
+    bound.addPropertyChangeListener(all);
     await(client.close());
-    until("the listener is removed", () -> call(support, "has_listeners", "row").equals(false));
+    until("the listener is removed", () -> call(support, "has_listeners", "age").equals(false));
   }
 
   private String deploy(Supplier<Future<?>> start) {

@@ -10,7 +10,6 @@ import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.model.TypeModel;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -200,7 +199,6 @@ class PassedProxiesTest extends WithHost {
     assertThat(call(bellName, "kind", await(objects.reference(unused())))).isEqualTo("released");
     assertThat(call(bellName, "kind", (Object) null)).isEqualTo("released");
     assertThat(await(bell.kind(unused()))).isEqualTo("new");
-    assertThat(TypeModel.ofPlainClass("eardrum", Eardrum.class, Set.of()).isSimpleClass()).isFalse();
   }
 
   @Test

@@ -188,13 +188,13 @@ class StoredReferencesTest {
 
   private int startHost() {
     ofHost = Vertx.vertx();
-    await(ofHost.deployVerticle(hasForm ? SharedVerticle.durable("shop", FormShop.class, FormShop::new)
+    await(ofHost.deployVerticle((hasForm ? SharedVerticle.durable("shop", FormShop.class, FormShop::new)
         : SharedVerticle.durable("shop", Shop.class, () -> {
           if (factoryFails.getAndSet(false)) {
             throw new IllegalStateException("not now");
           }
           return active = new Shop();
-        }).afterRestore(Shop.class, restored -> { }).without("forNow")));
+        }).afterRestore(Shop.class, restored -> { }).without("forNow")).listenerRemoval(Shop.class, "unlisten")));
     await(ofHost.deployVerticle(SharedVerticle.durable("ear", Eardrum.class, Eardrum::new)));
     return await(Bridge.start(await(Host.start(ofHost, new HostOptions().setData(data))),
         new BridgeOptions(WithHost.KEY).setAddress("127.0.0.1", 0))).port();

@@ -1,6 +1,5 @@
 package io.holdfast.client.plain;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.NoSuchOperation;
@@ -29,10 +28,5 @@ class ValueClassesTest extends WithHost {
     }
     assertThatThrownBy(() -> new PlainClass(shop().getClass(), null, Set.of("payNow")))
         .hasMessageContaining("value class");
-  }
-
-  @Test
-  void aSimpleClassStillAnswersToTheCompiledName() throws Exception {
-    assertThat(call(share(shop()), "pay_now-abc123", 1)).isEqualTo(1L);
   }
 }

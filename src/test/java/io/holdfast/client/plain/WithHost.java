@@ -11,6 +11,7 @@ import io.holdfast.kit.HostPerClass;
 import io.holdfast.model.JavaValues;
 import io.vertx.core.VertxOptions;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,8 +40,12 @@ abstract class WithHost extends HostPerClass {
   }
 
   String share(Object instance, String... exposed) {
+    return share(instance, UnaryOperator.identity(), exposed);
+  }
+
+  String share(Object instance, UnaryOperator<SharedVerticle> options, String... exposed) {
     String name = "shared-" + ++shared;
-    await(vertx().deployVerticle(SharedVerticle.ofPlain(name, instance, exposed)));
+    await(vertx().deployVerticle(options.apply(SharedVerticle.ofPlain(name, instance, exposed))));
     return name;
   }
 

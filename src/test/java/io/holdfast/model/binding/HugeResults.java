@@ -179,6 +179,10 @@ public class HugeResults {
     listener.accept("next");
   }
 
+  void removeListener(Consumer<Object> listener) {
+    // it keeps none
+  }
+
   public void fail(HugeKind kind) {
     Burdened failure = new Burdened();
     failure.part = values(kind);

@@ -136,7 +136,8 @@ class ResultLimitTest extends HostPerClass {
     await(objects.host().create("huge", Optional.of("hosted"), DictValue.of()));
     kept = KeptHost.start(data);
     await(kept.host().vertx().deployVerticle(Actors.of(FountainActor.class)));
-    await(kept.host().vertx().deployVerticle(SharedVerticle.durable("durable", HugeResults.class, HugeResults::new)));
+    await(kept.host().vertx().deployVerticle(SharedVerticle.durable("durable", HugeResults.class, HugeResults::new)
+        .listenerRemoval(HugeResults.class, "removeListener")));
     stored = await(SharedObjects.connect(kept.host().vertx()));
   }
 

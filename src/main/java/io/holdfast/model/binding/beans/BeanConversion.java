@@ -85,9 +85,6 @@ public final class BeanConversion implements Conversion {
       return new BeanConversion(type, MAPPER, false);
     }
     requireData(raw);
-    if (isOfVertx(raw)) {
-      parts.noteNewerKind();
-    }
     if (!reads && Modifier.isAbstract(raw.getModifiers())) { // what is returned has a class of its own
       return Conversion.of("any value", value -> value, !RemoteTypes.canBeRemote(raw) ? JavaValues::toValue
           : new ProxyConversion(type, false, JavaValues::toValue)::toValue);
@@ -106,7 +103,6 @@ public final class BeanConversion implements Conversion {
     BeanDescription written = MAPPER.getSerializationConfig().introspect(type);
     JavaType readAs = BeanReading.readAs(written.getClassInfo(), type);
     if (type.isAbstract() && !readAs.equals(type) && !canBeMade(type, false)) {
-      parts.noteNewerKind();
       Conversion concrete = parts.of(readAs);
       return Conversion.of(concrete.expects(), concrete::toJava, JavaValues::toValue);
     }
@@ -185,7 +181,6 @@ public final class BeanConversion implements Conversion {
         throw new IllegalArgumentException(raw.getName() + " can never be a value: it is a Kotlin object with private "
             + "variables, of which each process has its own; use a data class");
       }
-      parts.noteNewerKind();
     } else if (type.isAbstract() && KotlinClasses.isOne(raw)) {
       throw new IllegalArgumentException(raw.getName() + " cannot be read: " + whyNotMade(written));
     } else {

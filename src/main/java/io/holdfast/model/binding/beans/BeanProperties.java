@@ -95,13 +95,11 @@ public final class BeanProperties extends NopAnnotationIntrospector {
     ItemAnnotations items = itemAnnotations(getter, declared);
     if (items != null && !items.hasUsualForm(parts, reads)) {
       items.conversion(parts, reads);
-      parts.noteNewerKind();
       warnOfIgnored(getter, false);
       return;
     } else if (named.equals(declared)) {
       parts.of(declared);
     } else if (parts.orNull(() -> parts.of(declared)) == null) {
-      parts.noteNewerKind();
       parts.of(named);
     }
     if (HiddenProperties.of(getter, declared) != null) {
