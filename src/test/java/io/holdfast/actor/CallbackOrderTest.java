@@ -128,7 +128,8 @@ class CallbackOrderTest {
   static void start(@TempDir Path data) {
     kept = KeptHost.start(data);
     kept.host().vertx().deployVerticle(Actors.of(EagerActor.class, EagerActorWithEntries.class)).await();
-    kept.host().vertx().deployVerticle(SharedVerticle.durable("plain", EagerPlain.class, EagerPlain::new)).await();
+    kept.host().vertx().deployVerticle(SharedVerticle.durable("plain", EagerPlain.class, EagerPlain::new)
+        .without("CallbackOrderTest.kept")).await();
   }
 
   static List<String> objects() {

@@ -55,7 +55,7 @@ class DurableObjectBackupTest {
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(e);
       }
-    });
+    }).listenerRemoval(type, "removeListener");
   }
 
   private Value raiseIn(String data) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.inject.Guice;
 import com.google.inject.matcher.Matchers;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.Arguments;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -98,10 +97,9 @@ class FrameworkProxiesTest extends WithHost {
   }
 
   @Test
-  void aDeploymentMayNameAMethodOfTheFrameworkOrOneThatCannotWork() {
-    String name = share(Proxying.SUBCLASS.around(new Joiner()), "isFrozen", "join");
-    assertThat(call(name, "is_frozen")).isEqualTo(false);
-    assertThatThrownBy(() -> call(name, "join", List.of(1))).isInstanceOf(NoSuchOperation.class)
+  void aDeploymentMayNameAMethodOfTheFrameworkButNoneThatCannotWork() {
+    assertThat(call(share(Proxying.SUBCLASS.around(new Joiner()), "isFrozen"), "is_frozen")).isEqualTo(false);
+    assertThatThrownBy(() -> share(Proxying.SUBCLASS.around(new Joiner()), "join"))
         .hasMessageContaining("java.lang.Thread");
   }
 

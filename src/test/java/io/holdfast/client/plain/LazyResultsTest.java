@@ -199,10 +199,9 @@ class LazyResultsTest extends WithHost {
   }
 
   @Test
-  void aReleasedDeploymentStillStartsAndABeanThatPublishesStaysData() {
-    String name = share(new Unusual(), "thread", "ticker");
-    assertThatThrownBy(() -> call(name, "thread")).hasMessageContaining("java.lang.Thread");
-    assertThat(call(name, "ticker")).isEqualTo(Map.of("price", 3L));
+  void aNamedMethodMustWorkAndABeanThatPublishesStaysData() {
+    assertThatThrownBy(() -> share(new Unusual(), "thread")).hasMessageContaining("java.lang.Thread");
+    assertThat(call(share(new Unusual(), "ticker"), "ticker")).isEqualTo(Map.of("price", 3L));
   }
 
   public static class Exchange {

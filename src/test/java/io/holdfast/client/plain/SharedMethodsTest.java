@@ -418,16 +418,16 @@ class SharedMethodsTest extends WithHost {
         .isInstanceOf(NoSuchOperation.class).hasMessageContaining("name a class");
   }
 
-  static class WithSecret {
-    public String secret() {
-      return "hidden";
+  static class Base {
+    public String inherited() {
+      return "public";
     }
   }
 
-  public static class OfRelease extends WithSecret {
+  public static class Climber extends Base {
     public int count;
 
-    public OfRelease up() {
+    public Climber up() {
       count++;
       return this;
     }
@@ -438,13 +438,10 @@ class SharedMethodsTest extends WithHost {
   }
 
   @Test
-  void aClassThatAReleaseHasAcceptedKeepsItsOperationsAndResults() {
-    String name = share(new OfRelease());
-    assertThat(detail(name, "operations")).isEqualTo(List.of("up"));
-    assertThat(call(name, "up")).isEqualTo(Map.of("count", 1L));
-    assertThatThrownBy(() -> call(name, "secret")).hasMessageContaining("give \"*\"");
-    assertThat(call(share(new OfRelease(), "*"), "secret")).isEqualTo("hidden");
-    assertThat(call(share(new OfRelease(), "*"), "up")).isInstanceOf(RefValue.class);
+  void aClassWithoutOverloadsFollowsTheSameRules() {
+    String name = share(new Climber());
+    assertThat(call(name, "inherited")).isEqualTo("public");
+    assertThat(call(name, "up")).isInstanceOf(RefValue.class);
     Upward fluent = objects.blocking().existing(Upward.class, name);
     assertThat(fluent.up()).isSameAs(fluent);
   }

@@ -137,7 +137,7 @@ class ResultLimitTest extends HostPerClass {
     kept = KeptHost.start(data);
     await(kept.host().vertx().deployVerticle(Actors.of(FountainActor.class)));
     await(kept.host().vertx().deployVerticle(SharedVerticle.durable("durable", HugeResults.class, HugeResults::new)
-        .listenerRemoval(HugeResults.class, "removeListener")));
+        .without("NUMBERS").listenerRemoval(HugeResults.class, "removeListener")));
     stored = await(SharedObjects.connect(kept.host().vertx()));
   }
 
