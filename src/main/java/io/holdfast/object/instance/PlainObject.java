@@ -59,6 +59,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
   boolean onWorker; // its class or its deployment says so
   private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
+  private boolean isReadingClass; // for a first call, which may then wait and keep its turn
   private volatile CallRules rules = CallRules.DEFAULT;
   private final LoopBlocking blocking = new LoopBlocking(this::loggedName);
   private final Map<Call, RunningMethod> awaited = new LinkedHashMap<>(0); // the oldest first
@@ -124,7 +125,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
     PlainMethod method = operation.plain();
     MethodThread thread = threadOf(method, host);
     if (thread == null) {
-      return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks)
+      isReadingClass = true;
+      return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks).andThen(read -> isReadingClass = false)
           .compose(known -> performLater(operation, arguments, run));
     }
     Object target = references == null ? instance : references.begin(call, operation);
@@ -244,7 +246,8 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected boolean isInUse() {
-    return threads != null && threads.holdsTurn() || blocking.hasFound() && blocking.isRecent(nowMs());
+    return isReadingClass || threads != null && threads.holdsTurn()
+        || blocking.hasFound() && blocking.isRecent(nowMs());
   }
 
   @Override
