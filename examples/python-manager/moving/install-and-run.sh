@@ -16,7 +16,8 @@ echo "with a host of its own:"
 python3 after.py
 
 # Any free port, so that this also works beside another host. Leave out --bridge and --python for the usual ones.
-holdfast serve --bridge 127.0.0.1:0 --python 127.0.0.1:0 --declare orders=joinable_queue --declare stock=dict \
+holdfast serve --bridge 127.0.0.1:0 --python 127.0.0.1:0 --declare orders=joinable_queue \
+  --declare stock=dict,durability=memory \
   --declare stock_lock=lock >host.log &
 until grep -qs READY host.log; do
   kill -0 $! # ends this script if the host has ended

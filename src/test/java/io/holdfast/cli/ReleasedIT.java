@@ -122,8 +122,9 @@ class ReleasedIT {
     Files.copy(version.file("programs.jar"), directory.resolve("programs.jar"));
     List<String> commands = Files.readAllLines(version.file("programs.txt"));
     List<String> serve = new ArrayList<>(List.of("--config", "conf/holdfast.json"));
-    // The upgrade step for a deployed class without a state form.
-    String upgraded = commands.get(0).replaceAll("--deploy \\w+=(java\\.\\S+|Chat\\b)", "$0,durability=memory");
+    // The upgrade step for a deployed class without a state form, and for a dict that holds an unnamed object.
+    String upgraded = commands.get(0).replaceAll("--deploy \\w+=(java\\.\\S+|Chat\\b)|--declare stock=dict",
+        "$0,durability=memory");
     serve.addAll(List.of(upgraded.replace("./holdfast serve ", "").split(" ")));
     try (TestHost host = TestHost.serve(directory, serve.toArray(String[]::new))) {
       checkData(version, host);

@@ -44,7 +44,8 @@ class MovingIT {
   void aMovedProgramGivesTheSameResultInEachRun() throws Exception {
     assertThat(run(EXAMPLE.resolve("before.py"))).isEqualTo(SOLD);
     List<Pythons.Python> pythons = Pythons.all();
-    try (TestHost host = TestHost.serve(directory, "--declare", "orders=joinable_queue", "--declare", "stock=dict",
+    try (TestHost host = TestHost.serve(directory, "--declare", "orders=joinable_queue",
+        "--declare", "stock=dict,durability=memory",
         "--declare", "stock_lock=lock", "--declare", "a_lock=lock", "--declare", "a_semaphore=semaphore", "--declare",
         "a_condition=condition", "--declare", "a_list=list", "--declare", "a_value=value,typecode=i,value=3",
         "--declare", "a_namespace=namespace", "--declare", "a_barrier=barrier,parties=1", "--declare", "a_dict=dict");
