@@ -1,5 +1,4 @@
 'use strict';
-const { errors } = require('./errors.js');
 const { deliver } = require('./listeners.js');
 const { SESSION, TERMS, WATCH, onAbort } = require('./shared-object.js');
 
@@ -28,10 +27,7 @@ async function listen(dict, listener) {
   signal?.throwIfAborted();
   const { name } = await dict.reference();
   const events = dict.with({ signal: stop.signal, timeout: undefined })[WATCH](0, true);
-  await events.next().catch((error) => { // every watch begins with a gap
-    throw error instanceof errors.BadArguments ? new errors.BadArguments('listen needs a dict on a host of version 0.8 '
-      + `or later; upgrade the host, or use watch. The host said: ${error.message}`) : error;
-  });
+  await events.next(); // every watch begins with a gap
   signal?.throwIfAborted();
   const forget = signal && onAbort(signal, close);
 

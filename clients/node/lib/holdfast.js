@@ -6,6 +6,7 @@ const { actorName } = require('./actor-names.js');
 const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
 const { asKey } = require('./opaque.js');
+const { refuseRemovedSwitches } = require('./removed-switches.js');
 const { Session } = require('./session.js');
 const { Caller, SharedObject, TARGET, Target } = require('./shared-object.js');
 const { States } = require('./states.js');
@@ -62,6 +63,7 @@ function keyOf(given) {
 
 /** Opens a session at the first of the hosts that answers. */
 async function openSession(addresses, options) {
+  refuseRemovedSwitches();
   const { user, tls, keyFile, lease = DEFAULT_LEASE_MS, patience = DEFAULT_PATIENCE_MS, waitForHost = 0 } = options;
   const places = String(addresses).split(',').map((each) => placeOf(each.trim()));
   const given = options.key === undefined && keyFile !== undefined ? await readFile(keyFile) : options.key;
@@ -71,7 +73,7 @@ async function openSession(addresses, options) {
     throw new TypeError("the option 'key' is missing: text or bytes; 'holdfast serve' writes it to data/authkey");
   }
   return new Session(places, {
-    key, givenKey, user, tls, lease: milliseconds('lease', lease), patience: milliseconds('patience', patience),
+    key, user, tls, lease: milliseconds('lease', lease), patience: milliseconds('patience', patience),
     trace: options.trace,
   }).open(milliseconds('waitForHost', waitForHost));
 }

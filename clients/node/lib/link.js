@@ -6,7 +6,7 @@ const { HoldfastError, errors } = require('./errors.js');
 const { parseFrame } = require('./opaque.js');
 const { withFiles } = require('./tls-files.js');
 const { decode } = require('./values.js');
-const { explained, explainedFailure } = require('./versions.js');
+const { OF_CLIENT, requireRecentHost } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
 const HANDSHAKE_MS = 5_000;
@@ -47,8 +47,6 @@ class Link {
 
   /** What the host said when it accepted the session. */
   welcome;
-  /** What the host calls itself. */
-  server;
   /** When this client sent what opened or resumed the session. */
   provedMs;
   /** Whether anything has come since this was last set to false. */
@@ -139,7 +137,7 @@ class Link {
     const hello = await this.#ask('hello', { op: 'hello' });
     const challenge = Buffer.from(hello.challenge, 'base64');
     if (hello.protocol !== 1) throw new Error(`it has version ${hello.protocol}, and this client version 1`);
-    this.server = hello.server;
+    requireRecentHost(String(hello.server));
     const nonce = randomBytes(32);
     const proof = (secret, who) => createHmac('sha256', secret).update(who).update(challenge).update(nonce).digest();
     this.provedMs = performance.now();
@@ -157,7 +155,7 @@ class Link {
 
   async #authenticate(options, before) {
     const welcome = await this.#prove(options, (proof) => ({
-      op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true,
+      op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true, version: OF_CLIENT,
       name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node',
       resume: before && {
         session: before.session,
@@ -276,14 +274,15 @@ function frame(address, replyAddress, body) {
 }
 
 /** The error that a frame of the type err has. */
-function errorOf({ error, message }, server) {
+function errorOf({ error, message }) {
   const type = errors[error?.code] ?? errors.Unknown;
-  if (type === errors.Failed) return new type(explainedFailure(error.message ?? error.type), decode(error));
-  const said = error?.message ?? message;
-  if (type === errors.ObjectGone && error.about) {
-    return Object.defineProperty(new type(said), 'late', { value: error.late === true, writable: true });
-  }
-  return new type(type === errors.BadArguments || type === errors.NoSuchOperation ? explained(said, server) : said);
+  if (type === errors.Failed) return new type(error.message ?? error.type, decode(error));
+  const made = new type(error?.message ?? message);
+  if (type !== errors.ObjectGone) return made;
+  return Object.defineProperties(made, {
+    late: { value: error.late === true, writable: true }, // the object had ended before the call came
+    expired: { value: error.expired === true, writable: true },
+  });
 }
 
 module.exports = { Link, SILENCE_MS, errorOf, frame, mayPass };

@@ -4,7 +4,7 @@ const { Link } = require('./link.js');
 const PING_EVERY_MS = 500;
 /** A host that has left a ping unanswered for so long, and has sent nothing else, is silent. */
 const SILENT_MS = 1_000;
-const ASK_EVERY_MS = 1_000; // at most, if a host cannot be reached or is too old for the question
+const ASK_EVERY_MS = 1_000; // at most, if a host cannot be reached
 
 /**
  * Looks for a better host while that of a connection is silent or reaches no leader. The client cannot tell a lost host

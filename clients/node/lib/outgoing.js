@@ -111,8 +111,7 @@ class Outgoing {
 function whyNoListener(op, position, places) {
   return places.length > 0
     ? `. To be a listener, it needs one of the methods ${places.flatMap(({ methods }) => methods).join(', ')}`
-    : `. ${op} takes no listener as argument ${position + 1}: listeners need a Java object with such a parameter, on a `
-      + 'host of version 0.8 or later';
+    : `. ${op} takes no listener as argument ${position + 1}: listeners need a Java object with such a parameter`;
 }
 
 /** Sends the calls of one client. While one waits for its arguments, later calls of its object wait behind it. */

@@ -57,10 +57,7 @@ async function inPages(proxy, type, operation, failure) {
   if (!(failure instanceof errors.TooLarge)) throw failure;
   const one = proxy.with({ pinned: true });
   const keysOnly = type === 'dict' && ['keys', 'reversed'].includes(operation);
-  let items = await readAll((offset, most) => one.rangeBefore(offset, most, keysOnly || undefined)).catch((error) => {
-    if (!(error instanceof errors.NoSuchOperation)) throw error;
-    throw new errors.TooLarge(`${failure.message}. Or upgrade the host: then this client reads it in pages`);
-  });
+  let items = await readAll((offset, most) => one.rangeBefore(offset, most, keysOnly || undefined));
   if (type === 'set' || keysOnly) {
     items = distinct(items, (key) => key);
     if (operation === 'copy') return new Set(items);

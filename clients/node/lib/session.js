@@ -10,7 +10,6 @@ const { Outbox } = require('./outgoing.js');
 const { Replacements } = require('./replacements.js');
 const { SessionLife } = require('./session-life.js');
 const { decode } = require('./values.js');
-const { hasExpired } = require('./versions.js');
 
 const GRACE_MS = 2_000; // for an answer that was sent before the deadline
 const GOODBYE_MS = 2_000;
@@ -92,12 +91,6 @@ class Session {
         this.#adopt(await this.#connect());
         break;
       } catch (refused) {
-        const { key, givenKey } = this.#options;
-        if (refused.code === 'Denied' && givenKey.length > key.length) { // the host may have the key with its line end
-          this.#options = { ...this.#options, key: givenKey };
-          tried--;
-          continue;
-        }
         this.#nextPlace();
         if (refused.code === 'Denied') throw refused;
         if (!mayPass(refused)) lasting ??= refused;
@@ -265,12 +258,6 @@ class Session {
   }
 
   #transmit(call) {
-    if (call.idempotencyKey !== undefined && this.#link.welcome.idempotency_keys !== true) {
-      const why = 'the host has an earlier version, which would ignore the idempotency key; upgrade the host';
-      this.#end(call).reject(call.sentMs === undefined ? new errors.Unavailable(`${call.op} did not run: ${why}`)
-        : new errors.Unknown(`${call.op} may have run, and was not repeated: ${why}`));
-      return;
-    }
     call.sentMs = performance.now();
     const { floor, openText } = this.#numbers;
     let body = `{"op":${JSON.stringify(call.op)},"args":${call.args},"call":${call.number},"floor":${floor}`;
@@ -300,9 +287,9 @@ class Session {
     if (!call || call.returns) return;
     if (this.#isLost(performance.now())) this.#tellLoss(); // after a pause of this process, that is told first
     this.#proved(call.sentMs);
-    const confirm = this.#welcome.confirms === true && answer.body?.confirm === true;
+    const confirm = answer.body?.confirm === true;
     try {
-      if (answer.type === 'err') this.#refused(call, errorOf(answer, this.#link?.server));
+      if (answer.type === 'err') this.#refused(call, errorOf(answer));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
       else this.#give(call, decode(answer.body.result ?? null, this.revive), confirm);
     } catch (unreadable) {
@@ -334,7 +321,7 @@ class Session {
 
   #refused(call, error) {
     const { code } = error;
-    if (hasExpired(error)) this.replacements.ends(call.name);
+    if (code === 'ObjectGone' && error.expired) this.replacements.ends(call.name);
     const now = performance.now();
     if ((call.persists && (code === 'Unavailable' || code === 'Timeout')) // after a change of the owner, for a moment:
       || (code === 'Unavailable' && call.moved && now - call.repeatedMs < this.#options.patience)) {

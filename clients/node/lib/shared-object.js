@@ -5,7 +5,6 @@ const { isTransient, pause } = require('./listeners.js');
 const { asKey } = require('./opaque.js');
 const { Outgoing, standInFor } = require('./outgoing.js');
 const { Reference, encode, hasCode } = require('./values.js');
-const { cameLate } = require('./versions.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -239,7 +238,7 @@ class Caller {
             || (error instanceof errors.NoSuchObject && this.#terms.hasIncarnations); // of a batch's objects
           if (!(isGone && call.at) || error === gone?.error) throw error;
           if (target.isByName) target.renew(call.at);
-          const hasWaited = waits && !cameLate(error);
+          const hasWaited = waits && !error.late;
           if (call.repeatedMs !== undefined && !hasWaited && operation !== COMMON.facts) {
             throw new errors.Unknown(
               `${call.op} may have run: its answer was lost, and now its object is gone: ${error.message}`);
@@ -388,7 +387,7 @@ class SharedObject {
           continue;
         }
         if (error instanceof errors.Unknown) continue; // the session was lost, and reading again does no harm
-        const goesOn = life && !byKey ? error instanceof errors.ObjectGone : this.#target.isByName && cameLate(error);
+        const goesOn = life && !byKey ? error instanceof errors.ObjectGone : this.#target.isByName && error.late;
         if (!goesOn) throw error;
         life = undefined;
         next = 0;

@@ -109,13 +109,8 @@ class States {
     return this.#read((host) => inVersion(host, version).actorState(name), signal);
   }
 
-  async #search(ask, version, signal) {
-    try {
-      return await this.#read((host) => ask(inVersion(host, version)), signal);
-    } catch (error) {
-      if (!(error instanceof errors.NoSuchOperation)) throw error;
-      throw new errors.NoSuchOperation('a host is too old to sort or count actors; upgrade all hosts');
-    }
+  #search(ask, version, signal) {
+    return this.#read((host) => ask(inVersion(host, version)), signal);
   }
 
   async page(type, options = {}) {

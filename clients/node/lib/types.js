@@ -86,7 +86,7 @@ define('pool', 'map', function mapWith(name, items, options) {
  * goes on after messages that the topic has dropped.
  */
 define('topic', 'follow', async function* follow(from, { skipLost } = {}) {
-  const rest = skipLost ? [undefined, undefined, true] : []; // an earlier host lacks the parameter
+  const rest = skipLost ? [undefined, undefined, true] : [];
   let next = from ?? (await this.range()).next;
   for (;;) {
     const page = await (typeof from === 'string' ? this.next(from, ...rest) : this.read(next, ...rest));

@@ -6,13 +6,13 @@ import { KEY, ScriptedHost } from './scripted-host.mjs';
 /**
  * @param {import('node:test').TestContext} t
  * @param {(frame: any, connection: any) => void} script gets the calls
- * @param {boolean[]} knowsKeys what the host says in each handshake
+ * @param {string[]} servers what the host says in each handshake
  */
-async function start(t, script, knowsKeys) {
-  const answers = { get idempotency_keys() { return knowsKeys.shift(); } };
+async function start(t, script, servers) {
+  const answers = { get server() { return servers.length > 1 ? servers.shift() : servers[0]; } };
   const host = await ScriptedHost.start((frame, connection) => frame.replyAddress && script(frame, connection),
     /** @type {any} */ (answers));
-  const holdfast = await connect(host.address, { key: KEY });
+  const holdfast = await connect(host.address, { key: KEY, lease: 300, patience: 300 });
   t.after(() => holdfast.close().then(() => host.stop()));
   return holdfast;
 }
@@ -23,7 +23,7 @@ test('a call and its repeat have the key', async (t) => {
   const holdfast = await start(t, (frame, connection) => {
     if (keys.push(frame.body.idempotency_key) === 1) connection.socket.destroy();
     else connection.answer(frame, { result: 80 });
-  }, [true, true]);
+  }, ['holdfast/0.9.0']);
   assert.equal(await holdfast.actor('account', '1').with({ idempotencyKey: 'évt "81"' }).pay(20), 80);
   assert.deepEqual(keys, ['évt "81"', 'évt "81"']);
 });
@@ -33,10 +33,10 @@ test('an earlier host gets neither such a call nor its repeat', async (t) => {
   const holdfast = await start(t, (_, connection) => {
     calls++;
     connection.socket.destroy();
-  }, [true, false]);
+  }, ['holdfast/0.9.0', 'holdfast/0.4.0']);
   const account = holdfast.actor('account', '1').with({ idempotencyKey: 'k' });
-  await assert.rejects(account.pay(20), { code: 'Unknown', message: /may have run.*upgrade the host/ });
-  await assert.rejects(account.pay(20), { code: 'Unavailable', message: /did not run.*upgrade the host/ });
+  await assert.rejects(account.pay(20), { code: 'Unknown' });
+  await assert.rejects(account.pay(20), { code: 'Unavailable', message: /upgrade the host/ });
   assert.equal(calls, 1);
 });
 

@@ -1,9 +1,8 @@
-// The races and older hosts that a real host cannot show. The other cases are in src/test/node/listener_cases.mjs.
+// The races that a real host cannot show. The other cases are in src/test/node/listener_cases.mjs.
 import assert from 'node:assert/strict';
 import { EventEmitter, on } from 'node:events';
 import { test } from 'node:test';
 import { connect, errors, Reference } from '../index.js';
-import links from '../lib/link.js';
 import { KEY, ScriptedHost } from './scripted-host.mjs';
 
 /** `next(op)` is the next call that has come, which must be of this operation if one is given. */
@@ -48,7 +47,7 @@ test('an object without listeners gets instances as they were at the call, and i
     call.answer();
   }
   await Promise.all(calls);
-  await assert.rejects(bell.add(() => {}), /Java object .* 0\.8 or later/);
+  await assert.rejects(bell.add(() => {}), /Java object/);
 });
 
 test('a call is not sent after its deadline, its signal, or a failed first poll', async (t) => {
@@ -93,12 +92,9 @@ test('the poll after a lost one confirms the events that were heard', async (t) 
   assert.deepEqual([(await next('$events')).args, heard], [['s', 7], ['once']]);
 });
 
-test("a dict's listener names the host that it needs, and gets a gap for what is too large", async (t) => {
+test("a dict's listener gets a gap for what is too large", async (t) => {
   const { client, next } = await begin(t);
   const dict = client.at(new Reference('stock', 'dict', 7));
-  const refused = assert.rejects(dict.listen(() => {}), /0\.8 or later/);
-  (await next('facts')).fail('BadArguments');
-  await refused;
   const heard = new Promise((resolve) => {
     dict.listen(resolve);
   });
@@ -109,11 +105,6 @@ test("a dict's listener names the host that it needs, and gets a gap for what is
   const again = await next('facts');
   again.answer(gap);
   assert.deepEqual([again.args[0], await heard], [0, { kind: 'gap' }]);
-});
-
-test('a host that cannot return a child is called too old', () => {
-  const message = 'it has no public getters or fields; make it a record, or add getters. The operation has run';
-  assert.match(links.errorOf({ error: { code: 'Failed', type: 'TypeError', message } }).message, /upgrade the host/);
 });
 
 const BEFORE_CLOSE = {

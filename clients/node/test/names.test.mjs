@@ -31,9 +31,8 @@ function operate(frame) {
   }
   const name = frame.address.replace('holdfast.object.', '');
   const object = objects[name];
-  if (!object) throw new errors.ObjectGone(`the object '${name}' is gone; ask for the name again to get a new one`);
-  if (object.incarnation !== incarnation) {
-    throw new errors.ObjectGone(`this reference means an earlier object '${name}', which was dropped. Get a new one`);
+  if (!object || object.incarnation !== incarnation) {
+    throw Object.assign(new errors.ObjectGone(`the object '${name}' is gone`), { late: true });
   }
   if (op === 'facts') {
     return args[0] === 0 ? { facts: [], next: 1, gap: { number: 0, state: [] }, incarnation }
@@ -56,7 +55,7 @@ beforeEach(async () => {
     try {
       connection.answer(frame, { result: operate(frame) });
     } catch (error) {
-      connection.refuse(frame, error.code, error.message);
+      connection.refuse(frame, error.code, error.message, { late: error.late });
     }
   });
   holdfast = await connect(host.address, { key: KEY });
@@ -232,7 +231,7 @@ test('it does not warn of an object that was meant to expire', async (t) => {
   const expired = holdfast.counter('expired');
   await expired.add();
   delete objects.expired;
-  behind = (frame, connection) => !connection.refuse(frame, 'ObjectGone', "the object 'expired' has expired; ask");
+  behind = (frame, connection) => !connection.refuse(frame, 'ObjectGone', 'gone', { about: 'expired', expired: true });
   await expired.add();
   assert.deepEqual(warnings, []);
 

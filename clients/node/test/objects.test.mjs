@@ -102,8 +102,8 @@ test('a call that may wait makes an object again that has ended when idle, with 
   const options = { limit: 5, ttl_ms: 60_000, ttl_idle: true };
   let lives = 0;
   answers.create = () => ({ name: 'ann', type: 'limiter', incarnation: ++lives, created: true });
-  answers.acquire = ({ incarnation }) => incarnation > 1 || new errors.ObjectGone(
-    "the object 'ann' has expired while it was idle: 'ann' is gone; ask for the name again to get a new one");
+  answers.acquire = ({ incarnation }) => incarnation > 1
+    || Object.assign(new errors.ObjectGone("the object 'ann' has expired while it was idle"), { late: true });
   assert.equal(await holdfast.limiter('ann', options).acquire(), true);
   assert.deepEqual(calls.filter(({ op }) => op === 'create').map(({ args }) => args[2]), [options, options]);
 });
@@ -261,10 +261,8 @@ test('a member that two pages have comes once, and a small set takes one call', 
   assert.deepEqual(await holdfast.set('seen').members(), [1, Buffer.from('a'), 3]);
 });
 
-test('a read stays too large if the host has no pages, or one item does not fit', async () => {
+test('a read stays too large if one item does not fit', async () => {
   answers.copy = new errors.TooLarge('it does not fit');
-  answers.range_before = new errors.NoSuchOperation('unknown');
-  await assert.rejects(holdfast.list('log').copy(), { code: 'TooLarge', message: /upgrade the host/ });
   answers.range_before = new errors.TooLarge('one item');
   await assert.rejects(holdfast.list('log').copy(), { code: 'TooLarge', message: /one item/ });
 });

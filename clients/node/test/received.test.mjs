@@ -49,13 +49,6 @@ test('the host is told at once what the program has', async () => {
   assert.equal(host.proofs[0].confirms, true);
 });
 
-test('an older host is told nothing', async () => {
-  await begin({ get: [taken('item')], size: [says(0)] }, { welcome: {} });
-  assert.equal(await jobs().get(), 'item');
-  await jobs().size();
-  assert.deepEqual(heard.map(({ what }) => what), ['get', 'size']);
-});
-
 test('what is told as the connection breaks is told again', async () => {
   let again;
   const told = new Promise((resolve) => {

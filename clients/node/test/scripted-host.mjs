@@ -116,8 +116,9 @@ class Connection {
     this.say({ type: 'message', address: replyAddress, body });
   }
 
-  refuse({ replyAddress }, code, message = code) {
-    this.say({ type: 'err', address: replyAddress, message: `${code}: ${message}`, error: { code, message } });
+  refuse({ replyAddress }, code, message = code, fields = {}) {
+    const error = { code, message, ...fields };
+    this.say({ type: 'err', address: replyAddress, message: `${code}: ${message}`, error });
   }
 
   say(frame) {

@@ -66,11 +66,7 @@ test('a search repeats a page, passes an empty one, and asks no further than it 
   assert.deepEqual(calls.map(([, , after]) => after), ['', 'a', 'a']);
 });
 
-test('a sorted search is never answered unsorted, by an old host or after a misspelled option', async () => {
-  for (const ask of [(s) => s.page('cart'), (s) => s.totals('cart'),
-    (s) => s.states('cart', { orderBy: 'a' }).next()]) {
-    await assert.rejects(ask(scripted([new errors.NoSuchOperation('no such')])[0]), /too old to sort/);
-  }
+test('a sorted search is never answered unsorted after a misspelled option', async () => {
   await assert.rejects(scripted([])[0].page('cart', { sort: 'a' }), /no option 'sort'/);
   await assert.rejects(scripted([])[0].totals('cart', { status: 'open' }), /no option 'status'/);
 });

@@ -20,6 +20,7 @@ from .listeners import ListenerNotice as ListenerNotice
 from .manager import Manager
 from .proxy import Proxy, pinned
 from .proxies import operations_of
+from .removed_switches import refuse_removed_switches as _refuse_removed_switches
 from .searches import AsyncSearch as AsyncSearch, Page as Page, Search as Search, Totals as Totals, search as search
 from .state_calls import ActorState as ActorState
 from .unreadable import Unreadable
@@ -38,6 +39,8 @@ __all__ = [
     "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Outage", "Proxy",
     "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
     "Unreadable", "WrongType", "batch", "guarded", "idempotent", "operations_of", "pinned", "watch", "within"]
+
+_refuse_removed_switches()
 
 
 def __getattr__(name: str) -> Any:

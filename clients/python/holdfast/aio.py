@@ -127,13 +127,13 @@ class Manager(Registry, States, _Objects):
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
         self._shares: List[Any] = []
         self._host: Any = None  # a private one
-        self._given = b"" if address is None else key_for(addresses_of(address), given_key(authkey))
         settings = Settings((), b"", user, tls, in_seconds(lease), in_seconds(patience), bool(instances),
                             address is None, name, in_seconds(idle))
         if address is None:
             settings = settings._replace(instances=instances is not False)
         else:
-            settings = settings._replace(addresses=addresses_of(address), key=trimmed(self._given))
+            key = trimmed(key_for(addresses_of(address), given_key(authkey)))
+            settings = settings._replace(addresses=addresses_of(address), key=key)
         self._line = Connection(settings)
 
     @property
@@ -234,7 +234,7 @@ class Manager(Registry, States, _Objects):
             self._line.at(addresses_of(self._host.bridge), self._host.key)
             self._host.end_with(self._line, self._actors)
         try:
-            await self._open()
+            await self._line.open(self._host_wait)
             if self._host is not None and self._has_callables:
                 await aio_private.work(self._host, None, type(self)._registered)
             if self._asks_workers:
@@ -245,17 +245,6 @@ class Manager(Registry, States, _Objects):
         return self
 
     start = connect
-
-    async def _open(self) -> None:
-        line = self._line
-        try:
-            await line.open(self._host_wait)
-        except Denied:
-            if self._given in (b"", line.settings.key):
-                raise
-            line.loop = None  # a host of an earlier version may have the key with all that is around it
-            line.at(line.settings.addresses, self._given)
-            await line.open(self._host_wait)
 
     async def _offered(self) -> Tuple[str, ...]:
         try:

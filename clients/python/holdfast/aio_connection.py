@@ -17,7 +17,7 @@ from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread
-from .protocol import (GOODBYE_S, HANDSHAKE_S, LONG_BYTES, PING, TAKING, Address, Call, Frames, Session, Settings,
+from .protocol import (GOODBYE_S, HANDSHAKE_S, LONG_BYTES, PING, Address, Call, Frames, Session, Settings,
                        cancel, goodbye, is_tls_failure, prefix_of, too_late, undo_of)
 from .sync import CONNECT_S, LASTS_S, retry_pause
 from .streams import QUIET_S, readable
@@ -188,7 +188,7 @@ class Connection:
         except BaseException:  # it cannot be opened here
             self._undo(call)
             raise
-        if "confirm" in call.body or call.op in TAKING:
+        if "confirm" in call.body:
             confirmation = session.confirmation(call)
             if confirmation and self.stream is not None:
                 self._write(confirmation)

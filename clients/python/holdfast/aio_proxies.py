@@ -25,7 +25,6 @@ from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
 from .values import encoded, encoded_named
-from .versions import keeps_proxies_of_0_7
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -479,7 +478,7 @@ class Remote(Proxy):
     def _identity(self) -> Any:
         """Until its object is found, a proxy equals only itself."""
         return getattr(self, "_hashed", None) or (
-            id(self) if self._making is not None or keeps_proxies_of_0_7()
+            id(self) if self._making is not None
             else (self._at.name, self._line.settings.addresses, key_in(self._tail)))
 
     def __eq__(self, other: object) -> bool:

@@ -6,10 +6,10 @@ from typing import Any, AsyncIterator, Awaitable, Callable, List, Optional, Tupl
 
 from .actor_names import Key, actor_at
 from .aio_namesakes import states_or_namesake
-from .errors import HoldfastError, NoSuchOperation
+from .errors import HoldfastError
 from .namesakes import chosen_by
 from .questions import Asking, is_question
-from .readers import Undecided, aread_as, reader_of
+from .readers import Undecided, read_as, reader_of
 from .remembered_schemas import OtherSchemas, with_schemas
 from .searches import Page, Totals, answer_of
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
@@ -30,15 +30,14 @@ async def _read(reading: Reading, ask: Callable[[], Awaitable[R]]) -> R:
 
 async def _next(following: Following) -> Data:
     while True:
-        stored: Data = await _read(following, lambda: following.ask(aread_as))
+        stored: Data = await _read(following, lambda: following.ask(read_as))
         if following.is_news(stored):
             return stored
 
 
 async def _next_answer(asking: Asking) -> Any:
     async def call(operation: str, /, *args: Any, **named: Any) -> Any:
-        with asking.checking(operation) as host:
-            await host.require_reading(asking.name, operation)
+        await asking.check(operation)
         return await asking.method(operation)(*args, **named)
 
     async def ask() -> Tuple[int, Any]:
@@ -76,15 +75,12 @@ class States:
         return await _read(Reading(host, self._line.settings.patience), lambda: ask(host))
 
     async def _search(self, kind: Any, operation: str, args: Tuple[Any, ...]) -> Union[Page[Any], Totals]:
-        answer = await self._read_states(lambda host: aread_as(host, reader_of(kind, None, True), operation, *args))
+        answer = await self._read_states(lambda host: read_as(host, reader_of(kind, None, True), operation, *args))
         return await self._converted(kind, partial(answer_of, kind, answer))
 
     async def _matches(self, page: Undecided) -> List[Data]:
-        try:
-            return page.matches(page.question and await self._read_states(
-                lambda host: host.matching_states(*page.question)))
-        except NoSuchOperation:  # a host of version 0.5 has left nothing open
-            return page.matches([])
+        return page.matches(page.question and await self._read_states(
+            lambda host: host.matching_states(*page.question)))
 
     @overload
     async def state(self, type: Type[A], key: Key) -> Optional[A]: ...
@@ -96,7 +92,7 @@ class States:
     async def state(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The last committed state of an actor; None if it has none."""
         name = actor_at(type, key).name
-        stored = await self._read_states(lambda host: aread_as(host, reader_of(type), "actor_state", name))
+        stored = await self._read_states(lambda host: read_as(host, reader_of(type), "actor_state", name))
         return await self._converted(type, partial(typed, type, stored))
 
     @overload
@@ -112,7 +108,7 @@ class States:
         names, asked = actor_at(type, prefix).name, conditions(type, where)
         page: Data = {"next": ""}
         while page["next"] is not None:
-            page = await self._read_states(lambda host: aread_as(
+            page = await self._read_states(lambda host: read_as(
                 host, reader_of(type, None, bool(asked)), "actor_states", names, asked, page["next"], PAGE))
             found = await self._matches(await self._converted(type, partial(Undecided, type, asked, page)))
             for each in await self._converted(type, lambda known: [found_in(type, one, known) for one in found]):
@@ -126,7 +122,7 @@ class States:
         asked, read = (actor_at(type, key).name, name, from_, through, before, prefix), entry_reader(type, name)
         page: Data = {"next": None}
         while True:
-            page = await self._read_states(lambda host: aread_as(
+            page = await self._read_states(lambda host: read_as(
                 host, reader_of(type, name), "actor_entries", *asked, page["next"], reverse, PAGE))
             for each in await self._converted(type, lambda known: [read(one, known) for one in page["entries"]]):
                 yield each
@@ -143,7 +139,7 @@ class States:
     async def mend(self, type: Union[str, Type[A]], key: Key, change: Change[Any]) -> None:
         """Changes a state without an operation."""
         name = actor_at(type, key).name
-        stored = await self._read_states(lambda host: aread_as(host, reader_of(type), "actor_state", name))
+        stored = await self._read_states(lambda host: read_as(host, reader_of(type), "actor_state", name))
         if arguments := await self._converted(type, partial(mending, type, stored, change)):
             await (await self._host_of_states()).mend_state(**arguments)
 

@@ -208,7 +208,7 @@ class _Watch:
 
     def __init__(self, proxy: Any, after: Optional[int], timeout: Optional[Time], by_key: bool = False) -> None:
         self.proxy, self.timeout = proxy, in_ms(timeout)
-        self.by_key = (True,) if by_key else ()  # an earlier host lacks the parameter
+        self.by_key = (True,) if by_key else ()
         self.at = 0 if after is None else after + 1
         self.life = 0  # the object; 0 for the one that has the name now
         self.lost: Optional[HoldfastError] = None  # why the last one cannot be watched

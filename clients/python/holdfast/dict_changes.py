@@ -4,7 +4,7 @@ from itertools import zip_longest
 from typing import Any, Callable, Generic, Iterator, NamedTuple, Optional, TypeVar, Union
 
 from .calls import Fact, State, _Watch
-from .errors import BadArguments, HoldfastError, TooLarge
+from .errors import HoldfastError, TooLarge
 from .listeners import is_transient
 from .outages import tell
 from .protocol import Call
@@ -90,11 +90,7 @@ class DictListening(Generic[F]):
         return not self._line.is_stopped and bool(self._listeners.is_open())
 
     async def _poll(self) -> Iterator[DictChange]:
-        try:
-            page = await self._listeners.result(self._watch.ask())
-        except BadArguments as error:
-            raise BadArguments("listen needs a dict on a host of version 0.8 or later; upgrade the host, or use watch. "
-                               "The host said: %s" % error) from None
+        page = await self._listeners.result(self._watch.ask())
         return (change for event in list(self._watch.changes(page)) for change in _changes(event))
 
     async def _begin(self) -> "DictListening[F]":

@@ -10,8 +10,10 @@ from .times import in_own_units
 class HoldfastError(Exception):
     """Any error that a host reports, except those that the methods of a shared object raise themselves."""
 
-    _about: Optional[str] = None  # these two are fields of the frame; versions.py reads them
-    _late = False
+    # The fields of the frame; see docs/bridge-protocol.md, "Options of a call".
+    _about: Optional[str] = None
+    _late = False  # the object had ended before the call came, so the call cannot have run this time
+    _expired = False
 
 
 class NoSuchObject(HoldfastError, LookupError):

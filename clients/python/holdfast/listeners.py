@@ -318,9 +318,8 @@ class Listeners:
             with self.lock:
                 self._classes.pop(_class_of(outgoing.proxy._at), None)  # its host or class may be upgraded
             if len(error.args) == 1:  # programs catch pickle's own classes
-                error.args = ("%s. If you meant a listener: %s() must be a method of a Java object on a host of "
-                              "version 0.8 or later, and the listener must be callable or have a method of the "
-                              "parameter's interface" % (error, outgoing.op),)
+                error.args = ("%s. If you meant a listener: %s() must be a method of a Java object, and the listener "
+                              "must be callable or have a method of the parameter's interface" % (error, outgoing.op),)
             raise
 
     async def _register(self, outgoing: Outgoing, chosen: Chosen, passing: Passing) -> Dict[Any, Reference]:

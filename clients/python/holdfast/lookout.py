@@ -15,7 +15,7 @@ from .streams import converse
 POLL_S = 0.1
 PING_EVERY_S = 0.5
 SILENT_S = 1.5
-ASK_EVERY_S = 1.0  # at most, if a host cannot be reached or is too old for the question
+ASK_EVERY_S = 1.0  # at most, if a host cannot be reached
 ANSWER_S = 5.0  # a host takes up to 3 s to decide
 SILENT, NO_LEADER = "silent", "no leader"
 

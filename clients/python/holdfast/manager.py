@@ -236,12 +236,6 @@ class Manager(Registry, States, _Objects):
                                   "host, or run 'holdfast serve' and 'holdfast worker MODULE:%s'"
                                   % (error, type(self).__name__),)
                 raise
-            except Denied:
-                if given == settings.key:
-                    raise
-                self._line.close()  # a host of an earlier version may have the key with all that is around it
-                self._line = connected(Connection, settings._replace(key=given))
-                self._line.open(wait)
             self._line.manager, self._line.registry = weakref.ref(self), type(self)
             if self._host is not None:
                 self._line.itself = None  # the host ends with the last proxy

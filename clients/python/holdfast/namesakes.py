@@ -11,7 +11,6 @@ from .errors import BadArguments, Denied, HoldfastError, NoSuchObject
 from .proxies import Remote
 from .questions import is_question
 from .values import Reference
-from .versions import lacks_type
 
 F = TypeVar("F", bound=Callable[..., Any])
 Method = Callable[..., Any]
@@ -34,7 +33,7 @@ def chosen_by(choose: Callable[[Any, Method, Args, Named], Any]) -> Callable[[F]
 
 def is_missing(refusal: HoldfastError) -> bool:
     """Whether `create` has failed because there is no such class, at least for this user."""
-    return isinstance(refusal, Denied) or lacks_type(refusal)
+    return isinstance(refusal, Denied) or isinstance(refusal, BadArguments) and bool(refusal._about)
 
 
 def actor_or_namesake(manager: Any, method: Method, args: Args, named: Named) -> Any:

@@ -69,11 +69,6 @@ def without_unset(data: Any) -> Any:
     return data
 
 
-def like_stored(edit: Any, stored: Any) -> Any:
-    """A worker of version 0.5 refuses a note in an edit. A later one fills in what is left out."""
-    return without_unset(edit) if has_notes(edit) and not has_notes(stored) else edit
-
-
 def behind_notes(change: Callable[[Any], Any], data: Any) -> Any:
     """Lets a program change data without seeing its notes. A field that it leaves in its dict stays unset."""
     found: List[Tuple[Dict[Any, Any], List[str]]] = []

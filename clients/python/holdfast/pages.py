@@ -1,7 +1,7 @@
 """Reads a container that does not fit a frame: docs/bridge-protocol.md, "Large containers"."""
 from typing import Any, Dict, List, Optional, Tuple
 
-from .errors import HoldfastError, NoSuchOperation, TooLarge
+from .errors import HoldfastError, TooLarge
 from .values import encoded
 
 LONGEST_PAGE = 10_000
@@ -16,7 +16,7 @@ class Pages:
         """Raises the refusal if pages cannot help."""
         if op not in READS.get(type, ()):
             raise refusal
-        self._type, self._op, self._refusal = type, op, refusal
+        self._type, self._op = type, op
         self._keys_only = type == "dict" and op in ("keys", "reversed")
         # None as soon as the length has made offsets of it
         self._slice = slice(*(*args, None, None, None)[:3]) if op == "get_slice" else None
@@ -49,8 +49,6 @@ class Pages:
 
     def failed(self, error: HoldfastError) -> None:
         """Returns if a shorter page may work."""
-        if isinstance(error, NoSuchOperation):
-            raise TooLarge("%s. Or upgrade the host: then this client reads it in pages" % self._refusal) from None
         if not isinstance(error, TooLarge) or self._most == 1:
             raise error from None
         self._most = max(1, self._most // 4)

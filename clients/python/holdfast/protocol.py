@@ -24,7 +24,7 @@ from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json, pickle_in
-from .versions import came_late, explained, explained_failure, has_expired
+from .versions import OF_CLIENT, require_recent_host
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -257,8 +257,6 @@ class Session:
         self.behind_is_stale = False  # whether one of them may have ended
         self.open_field = ""  # `behind` as every call carries it; empty if it has to be written again
         self.lanes = Lanes(self.pending)
-        self.confirms = False  # whether the host wants to hear what the program has received
-        self.ignores_keys = False  # whether the host is too old for idempotency keys
         self.unheard: Deque[Tuple[int, int]] = deque()  # these confirmations may be lost, sent after call number …
         self.id: Optional[str] = None
         self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
@@ -266,8 +264,7 @@ class Session:
         self.secret = b""
         self.awaits_welcome = False  # whether the host has greeted, and has not answered the proof
         self.lasting_trouble = ""  # why an attempt has failed, if waiting for the host would not help
-        self.server = ""  # what the host calls itself
-        self.node = ""  # the id of the host in its cluster; empty if it has none, or is too old to say
+        self.node = ""  # the id of the host in its cluster; empty if it has none
         self.misses_leader = False  # whether its last pong said so
         self.led = 0.0  # the host reached a leader at this time
         self.ponged = 0.0  # when the host last said whether it does
@@ -309,8 +306,6 @@ class Session:
             raise
 
     def frame(self, call: Call) -> bytes:
-        if self.ignores_keys and IDEMPOTENCY_KEY in call.rest:
-            raise _key_refusal(call)
         number, floor, pending, kept = call.number, self.floor, self.pending, self.kept
         if self.behind_is_stale:
             self.behind_is_stale, self.open_field = False, ""
@@ -365,16 +360,16 @@ class Session:
             return None
         if frame.get("type") == "err":
             call.error = self._error(frame)
-            if has_expired(call.error):
+            if isinstance(call.error, ObjectGone) and call.error._expired:
                 self.replacements.ends(call.plain_name)
-            if call.bound and (came_late(call.error)
+            if call.bound and (isinstance(call.error, ObjectGone) and call.error._late
                                or call.life == SEVERAL and isinstance(call.error, (NoSuchObject, ObjectGone))):
                 call.error = Replaced("%s was repeated, and its object is gone; it may have run before" % call)
             if type(call.error) is Failed and (call.life or "/" not in call.name):  # an actor has its own rules
                 call.error = as_raised(call.error, self.opener)
         else:
             body = call.body = frame["body"]
-            if "confirm" in body if self.confirms else call.op in TAKING:
+            if "confirm" in body:
                 self.kept[call.number] = call  # first, so that the floor stays below it
         del self.pending[call.number]
         if self.behind or self.lanes.counted:
@@ -408,17 +403,16 @@ class Session:
 
         @raises Unknown: when the session was lost, and so the host has taken the result back"""
         if self.kept.get(call.number) is not call:
-            if self.confirms and "confirm" in call.body:
+            if "confirm" in call.body:
                 raise Unknown("the session was lost before %s could return; its result went back" % call)
             return b""
         if self.over:
             raise Unavailable("this manager was closed before %s could return; its result goes back" % call)
-        if self.confirms:
-            self.unheard.append((call.number, self.last))
+        self.unheard.append((call.number, self.last))
         del self.kept[call.number]
         if self.behind:
             self._ended(call)
-        return received(call.number) if self.confirms else b""
+        return received(call.number)
 
     def unanswered(self) -> List[Call]:
         """The calls that wait, the oldest first."""
@@ -428,10 +422,6 @@ class Session:
         error = frame.get("error") or {}
         arguments = from_json(error.get("arguments") or [])
         code, message = str(error.get("code")), str(error.get("message", frame.get("message")))
-        if code in ("BadArguments", "NoSuchOperation"):
-            message = explained(message, self.server)
-        elif (longer := explained_failure(message)) != message:
-            message, arguments = longer, [longer]
         made = error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
                         self.opener.instance(error.get("instance"), str(error.get("type"))))
         with contextlib.suppress(Exception):  # most errors have none, and the error itself has to arrive
@@ -443,6 +433,7 @@ class Session:
             made.__dict__["_pickle"] = from_json(error["instance"])  # the class of an actor may know what is in it
         elif isinstance(made, HoldfastError) and "about" in error:
             made._about, made._late = error["about"], error.get("late") is True
+            made._expired = error.get("expired") is True
         return made
 
     def value(self, body: Dict[str, Any]) -> Any:
@@ -490,10 +481,11 @@ class Session:
         settings = self.settings
         hello = yield _auth(1, {"op": "hello"})
         challenge, nonce = base64.b64decode(self._checked(hello)["challenge"]), os.urandom(32)
+        require_recent_host(str(hello["body"].get("server")))
         wish: Dict[str, Any] = {
             "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
             "lease": int(settings.lease * 1000),
-            "language": "python",
+            "language": "python", "version": OF_CLIENT,
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if not settings.instances or settings.user is not None:  # a user gets no pickles of others
@@ -520,8 +512,6 @@ class Session:
             self.given_up = None
         self.led = self.ponged = asked
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
-        self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
-        self.ignores_keys = not welcome.get("idempotency_keys")
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_bytes = welcome["frame"]
@@ -563,13 +553,7 @@ class Session:
 
     def connected(self, resumed: bool) -> List[Call]:
         """A handshake has ended. @return the calls that cannot go on at this host, each with its error"""
-        ended = [] if resumed else self.renumbered()
-        for call in self.unanswered() if self.ignores_keys else ():
-            if IDEMPOTENCY_KEY in call.rest:
-                call.error = _key_refusal(call)
-                self.settle(call)
-                ended.append(call)
-        return ended
+        return [] if resumed else self.renumbered()
 
     def renumbered(self) -> List[Call]:
         """The session was lost, and another has begun. Calls that were not sent go on in it.
@@ -664,13 +648,6 @@ def is_tls_failure(error: Optional[Exception]) -> bool:
 
 def too_late(call: Call) -> HoldfastError:
     return Timeout("the deadline of %s passed before it could be sent" % call)
-
-
-def _key_refusal(call: Call) -> HoldfastError:
-    why = "the host has an earlier version, which would ignore the idempotency key; upgrade the host"
-    if call.sent:
-        return Unknown("%s may have run, and was not repeated: %s" % (call, why))
-    return Unavailable("%s did not run: %s" % (call, why))
 
 
 def advice(settings: Settings, node: str, misses_leader: bool) -> Generator[bytes, Dict[str, Any], bool]:

@@ -15,7 +15,6 @@ from .protocol import INCARNATION, Settings, prefix_of
 from .replacements import now
 from .sync import Connection
 from .values import Opener, Reference, encoded
-from .versions import came_late
 
 P = TypeVar("P", bound="Proxy")
 
@@ -68,7 +67,7 @@ class Asked:
     def can_make(self, line: Any, error: HoldfastError) -> bool:
         """Whether the call has not run, and the object was idle, or nobody has dropped it and the host forgot it."""
         if self.ends_when_idle():
-            return isinstance(error, NoSuchObject) or came_late(error) and not isinstance(error, Unknown)
+            return isinstance(error, NoSuchObject) or error._late and not isinstance(error, Unknown)
         return bool(self.type) and isinstance(error, NoSuchObject) and line.session.begun > max(1, self.begun)
 
     def __reduce__(self) -> Tuple[Any, ...]:

@@ -1,13 +1,12 @@
 """What threads and asyncio share when they follow the answers of an actor's reading operation."""
-import contextlib
 import functools
 import io
 import operator
 import pickle
-from typing import Any, Callable, Iterator, Optional
+from typing import Any, Callable, Optional
 
 from .actor_names import class_at, proxy_type
-from .errors import HoldfastError, NoSuchOperation, Timeout
+from .errors import HoldfastError, Timeout
 from .state_calls import WAIT_S, Following
 from .times import Time
 
@@ -51,16 +50,10 @@ class Asking(Following):
         """Runs the question. @param call: gets the name and the arguments of each operation that the question calls"""
         return self._question(_ReadOnly(call))
 
-    @contextlib.contextmanager
-    def checking(self, operation: str) -> Iterator[Any]:
-        """Gives the host for `require_reading`, which precedes each call: a deployment can make an operation write.
-        A host of version 0.4 cannot say, so there the program's class counts."""
-        try:
-            yield self.in_time(self.host)
-        except NoSuchOperation:
-            if not hasattr(getattr(self._kind, operation, None), "_holdfast_reads"):
-                raise
+    def check(self, operation: str) -> Any:
+        """Precedes each call, because a deployment can make an operation write. For asyncio, it gives an awaitable."""
         self._has_called = True
+        return self.in_time(self.host).require_reading(self.name, operation)
 
     def method(self, operation: str) -> Any:
         return getattr(self.in_time(self._actor), operation)

@@ -10,15 +10,12 @@ from .errors import Failed, HoldfastError, RemoteTraceback
 from .outages import tell
 from .unreadable import Unreadable, opened_apart, with_stand_ins
 from .values import Opener
-from .versions import keeps_proxies_of_0_7
 
 _OF_FAILED = ("type", "message", "arguments", "stack")
 
 
 def as_raised(failed: Failed, opener: Opener) -> Exception:
     """Returns `failed` itself if this program does not have the class."""
-    if keeps_proxies_of_0_7():
-        return failed
     try:
         if failed.type == "RemoteError" and (kind := loaded_error("multiprocessing.managers", "RemoteError")):
             return rebuilt(also_failed(kind), (failed.stack or failed.message,), vars(failed), "") or failed

@@ -1,9 +1,7 @@
 """Asks a host for states and entries in the version of the program's class."""
-import contextlib
 import functools
 from typing import Any, Dict, List, Mapping, Optional
 
-from .errors import NoSuchOperation
 from .remembered_schemas import OtherSchemas
 
 Data = Dict[str, Any]
@@ -21,18 +19,8 @@ def _reader(kind: Any, entries: Optional[str], has_conditions: bool) -> Data:
 
 
 def read_as(host: Any, reader: Optional[Data], operation: str, *args: Any) -> Any:
-    """A host of version 0.5 gives only what is stored."""
-    if reader is not None:
-        with contextlib.suppress(NoSuchOperation):
-            return host.read_as(reader, operation, list(args))
-    return host._call(operation, *args)
-
-
-async def aread_as(host: Any, reader: Optional[Data], operation: str, *args: Any) -> Any:
-    if reader is not None:
-        with contextlib.suppress(NoSuchOperation):
-            return await host.read_as(reader, operation, list(args))
-    return await host._call(operation, *args)
+    """For the host of asyncio, the result is an awaitable."""
+    return host._call(operation, *args) if reader is None else host.read_as(reader, operation, list(args))
 
 
 def in_own_version(kind: Any, item: Mapping[str, Any], part: str) -> Data:

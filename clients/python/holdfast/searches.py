@@ -1,5 +1,4 @@
 """Sorted pages and totals of the states of actors, for threads, asyncio and the kit."""
-import contextlib
 import copy
 import dataclasses
 import inspect
@@ -7,7 +6,6 @@ from typing import (Any, AsyncIterator, Dict, Generic, Iterator, List, Optional,
                     TypeVar, Union, overload)
 
 from .actor_names import actor_at
-from .errors import NoSuchOperation
 from .remembered_schemas import OtherSchemas
 from .state_calls import PAGE, ActorState, Data, Where, conditions, found_in
 
@@ -45,14 +43,6 @@ def answer_of(kind: Any, answer: Data, schemas: OtherSchemas) -> Union[Page[Any]
                 answer["index"])
 
 
-@contextlib.contextmanager
-def _on_any_host() -> Iterator[None]:
-    try:
-        yield
-    except NoSuchOperation as refusal:
-        raise NoSuchOperation("a host is too old to sort or count actors; upgrade all hosts") from refusal
-
-
 def _paths(paths: Sequence[str]) -> List[str]:
     for path in paths:
         if not isinstance(path, str):
@@ -83,14 +73,12 @@ class Search(_Query, Generic[S]):
 
     def page(self, limit: int, after: Optional[str] = None) -> Page[S]:
         """The first results, at most 1,000; or those that follow the page whose `next` is `after`."""
-        with _on_any_host():
-            page: Page[S] = self._ask(SEARCH, self._order, after or "", limit)
+        page: Page[S] = self._ask(SEARCH, self._order, after or "", limit)
         return page
 
     def totals(self, *paths: str) -> Totals:
         """Counts the results, and adds up their numbers at these paths."""
-        with _on_any_host():
-            totals: Totals = self._ask(TOTAL, _paths(paths))
+        totals: Totals = self._ask(TOTAL, _paths(paths))
         return totals
 
     def count(self) -> int:
@@ -109,13 +97,11 @@ class AsyncSearch(_Query, Generic[S]):
     """The same as Search, for asyncio."""
 
     async def page(self, limit: int, after: Optional[str] = None) -> Page[S]:
-        with _on_any_host():
-            page: Page[S] = await self._ask(SEARCH, self._order, after or "", limit)
+        page: Page[S] = await self._ask(SEARCH, self._order, after or "", limit)
         return page
 
     async def totals(self, *paths: str) -> Totals:
-        with _on_any_host():
-            totals: Totals = await self._ask(TOTAL, _paths(paths))
+        totals: Totals = await self._ask(TOTAL, _paths(paths))
         return totals
 
     async def count(self) -> int:

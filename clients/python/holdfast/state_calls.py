@@ -8,7 +8,7 @@ from .actor_names import actor_at
 from .backoff import backoff_pause
 from .calls import within
 from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
-from .notes import like_stored, without_notes
+from .notes import without_notes
 from .readers import in_own_version, reader_of
 from .remembered_schemas import OtherSchemas
 from .times import Time, in_ms, in_seconds
@@ -176,14 +176,14 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
-        return like_stored(dict(asked, changes=changes), stored) if changes else None
+        return dict(asked, changes=changes) if changes else None
     from .actors import states
     seen = stored if isinstance(kind, str) else in_own_version(kind, stored, "state")
     mended = states.changed(None if isinstance(kind, str) else kind, seen, change, schemas)
     if mended and seen["version"] < stored["version"]:
         mended.update(state=seen["state"], changes=[AS_SEEN, *(
             [[name], part] for name, part in mended["state"].items() if part != seen["state"].get(name))])
-    return mended and like_stored(dict(asked, **mended), stored)
+    return mended and dict(asked, **mended)
 
 
 class Reading:
@@ -215,7 +215,7 @@ class Following(Reading):
         self._wait_s = WAIT_S
 
     def ask(self, read: Optional[Callable[..., Any]] = None) -> Any:
-        """Calls the host. @param read: read_as or aread_as, unless only the number matters"""
+        """Calls the host. @param read: read_as or read_as, unless only the number matters"""
         left = self.left()
         if not left and self._seen is not None:
             raise self.too_late()

@@ -3,7 +3,7 @@ import time
 from typing import Any, Callable, Coroutine, Iterator, List, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
-from .errors import HoldfastError, NoSuchOperation
+from .errors import HoldfastError
 from .namesakes import chosen_by, states_or_namesake
 from .questions import Asking, is_question
 from .readers import Undecided, read_as, reader_of
@@ -34,8 +34,7 @@ def _followed(following: Following) -> Iterator[Data]:
 
 def _answers(asking: Asking) -> Iterator[Any]:
     def call(operation: str, /, *args: Any, **named: Any) -> Any:
-        with asking.checking(operation) as host:
-            host.require_reading(asking.name, operation)
+        asking.check(operation)
         return asking.method(operation)(*args, **named)
 
     while True:
@@ -69,10 +68,7 @@ class States:
         return answer_of(kind, answer, self._schemas_of(kind))
 
     def _matches(self, page: Undecided) -> List[Data]:
-        try:
-            return page.matches(page.question and self._read_states(lambda host: host.matching_states(*page.question)))
-        except NoSuchOperation:  # a host of version 0.5 has left nothing open
-            return page.matches([])
+        return page.matches(page.question and self._read_states(lambda host: host.matching_states(*page.question)))
 
     @overload
     def state(self, type: Type[A], key: Key) -> Optional[A]: ...

@@ -22,7 +22,7 @@ from .listeners import Listeners
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread, close_at_exit, connections
-from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, TAKING, Call, Frames, Session, Settings, cancel, goodbye,
+from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
 from .streams import QUIET_S, Plain, converse, readable, stream_of
 from .values import Opener
@@ -317,7 +317,7 @@ class Connection:
             finally:
                 del error  # whose traceback has this frame: it should end when it was handled
         value = session.result(call)  # if it cannot be opened here, the call is undone
-        if "confirm" in call.body or call.op in TAKING:
+        if "confirm" in call.body:
             self._confirm(call)
         return value
 
@@ -739,8 +739,6 @@ class Connection:
         if undone is None:
             self.session.settle(call)
             return None
-        if call.op in TAKING and not self.session.confirms:
-            self.session.kept[call.number] = call  # the host must not think that we have its result
         undoing = Call(call.prefix, undone[0], undone[1], None, call.life)
         undoing.errand = True
         with self.sending:

@@ -9,7 +9,6 @@ from .protocol import INCARNATION, SEVERAL
 from .proxy import say_why
 from .times import in_ms
 from .values import Reference
-from .versions import is_about
 
 
 class Part(Answer[Any]):
@@ -104,7 +103,7 @@ class Together:
         if isinstance(error, Unknown):
             raise error  # the batch may have run
         for proxy in self._objects:
-            if INCARNATION not in proxy._tail and is_about(error, proxy._at.name):
+            if INCARNATION not in proxy._tail and error._about == proxy._at.name:
                 say_why(proxy._at, "batch", NoSuchObject())
         by_name = {id(proxy._at): proxy for proxy in self._objects if _means_name(proxy)}
         return sorted(by_name.values(), key=lambda proxy: not (proxy._asked and proxy._asked.type))

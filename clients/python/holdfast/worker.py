@@ -1703,7 +1703,7 @@ _MODULES["holdfast_worker.pools"] = 1700, r'''
 import itertools
 import threading
 import weakref
-from multiprocessing import managers, pool
+from multiprocessing import pool
 
 from .links import WORKERS, Link
 from .pickles import dumps
@@ -1733,13 +1733,6 @@ class Group:
         for place in range(1, len(results)):
             self.tell(self.numbers[place] + ((True, results[place]),))
         return results[0]
-
-
-def takes_groups(link: Link) -> bool:
-    try:
-        return link.ask(WORKERS, "run_all", []) == []
-    except managers.RemoteError:
-        return False  # a host before version 0.3
 
 
 class Elsewhere:
@@ -1801,8 +1794,7 @@ class Pool(pool.ThreadPool):
             with Link(host) as link:
                 workers = sum(worker["code"] for worker in link.ask(WORKERS, "offered")["workers"])
                 processes = 2 * workers or 1  # while one task runs, the next waits in the host
-                if takes_groups(link):
-                    self._group_size = MOST_GROUPED // processes
+                self._group_size = MOST_GROUPED // processes
         self._elsewhere = Elsewhere(host, preparation)
         pool.Pool.__init__(self, processes)
         weakref.finalize(self, self._elsewhere.close)
@@ -1829,7 +1821,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1832, r'''
+_MODULES["holdfast_worker.proxies"] = 1824, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1946,7 +1938,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1949, r'''
+_MODULES["holdfast_worker.readiness"] = 1941, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -2006,7 +1998,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2009, r'''
+_MODULES["holdfast_worker.stops"] = 2001, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2045,7 +2037,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2048, r'''
+_MODULES["holdfast_worker.supervisor"] = 2040, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2171,7 +2163,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2174, r'''
+_MODULES["holdfast_worker.tasks"] = 2166, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2348,7 +2340,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2351, r'''
+_MODULES["holdfast_worker.threads"] = 2343, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2399,7 +2391,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2402, r'''
+_MODULES["holdfast_worker.turns"] = 2394, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2602,7 +2594,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2605, r'''
+_MODULES["holdfast_worker.waits"] = 2597, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2729,7 +2721,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2732, r'''
+_MODULES["holdfast_worker.backoff"] = 2724, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

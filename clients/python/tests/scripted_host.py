@@ -15,8 +15,8 @@ LATEST_S = 20
 class ScriptedHost(BadHost):
     """Answers pings and `create`. Every other frame goes to the test, which answers it or does not."""
 
-    def __init__(self, confirms=True):
-        self.frames, self.confirms, self.wishes = queue.Queue(), confirms, []
+    def __init__(self):
+        self.frames, self.wishes = queue.Queue(), []
         self.forgets = self.refuses = False  # sessions; clients
         super().__init__(self.told)
 
@@ -27,8 +27,6 @@ class ScriptedHost(BadHost):
         if "session" in welcome:
             self.wishes.append(body)
             welcome.update(resumed="resume" in body and not self.forgets, session="s%d" % len(self.wishes))
-            if self.confirms:
-                welcome["confirms"] = True
         return welcome
 
     def dismiss(self, connection, frame):
@@ -82,10 +80,10 @@ class Told:
             "type": "message", "address": self.frame["replyAddress"], "headers": {}, "send": True,
             "body": dict(result=result, **more)})))
 
-    def fail(self, code, message="as the test says"):
+    def fail(self, code, message="as the test says", **fields):
         self.connection.sendall(framed(json.dumps({
             "type": "err", "address": self.frame["replyAddress"], "message": message,
-            "error": {"code": code, "type": code, "message": message}})))
+            "error": {"code": code, "type": code, "message": message, **fields}})))
 
 
 __all__ = ["KEY", "ScriptedHost"]

@@ -44,7 +44,7 @@ class Member(ScriptedHost):
         self.case, self.cut_at, self.leaderless_pongs = case, 0.0, 0
         self.ops: List[str] = []
         self.ended = threading.Event()
-        super().__init__(confirms=False)
+        super().__init__()
 
     def welcome(self, body: Dict[str, Any]) -> Dict[str, Any]:
         if self.cut_at and self.case.outage == "deepens":

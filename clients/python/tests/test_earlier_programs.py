@@ -1,14 +1,12 @@
-"""What programs of earlier versions rely on: distinct proxies, sent calls, and outages that they can recognize."""
+"""What programs rely on: distinct proxies, sent calls, and outages that they can recognize."""
 import asyncio
 import base64
 import contextlib
 import json
-import os
 import pickle
 import queue
 import unittest
 from typing import Any, Iterator
-from unittest import mock
 
 import holdfast
 from holdfast import aio
@@ -18,7 +16,6 @@ from .scripted_host import LATEST_S, ScriptedHost, Told
 from .test_outages import Client, of
 
 LEASE = {"token": 7, "lease_ms": 3600000, "waited_ms": 0}
-AS_IN_0_7 = mock.patch.dict(os.environ, HOLDFAST_PROXIES="0.7")
 
 
 class BankDown(ConnectionError):
@@ -72,12 +69,6 @@ class ThreadsTest(unittest.TestCase):
             host.next("lease").answer(LEASE)
             self.assertEqual(3, client.result())
 
-    def test_the_setting_keeps_the_equality_of_0_7(self) -> None:
-        async def program(m: Any, is_aio: bool) -> int:
-            return len({await of(m.find("till"), is_aio), await of(m.find("till"), is_aio)})
-        with AS_IN_0_7, running(program, self.is_aio) as (_, client):
-            self.assertEqual(2 if self.is_aio else 1, client.result())
-
     def error_of_payment(self, answer: Any) -> BaseException:
         async def program(m: Any, is_aio: bool) -> None:
             await of((await of(m.find("till"), is_aio)).pay(1), is_aio)
@@ -94,11 +85,6 @@ class ThreadsTest(unittest.TestCase):
             outage = self.error_of_payment(lambda call, code=code: call.fail(code))
             self.assertIsInstance(outage, holdfast.Outage)
             self.assertIsInstance(outage, ConnectionError)
-
-    def test_the_setting_keeps_the_exceptions_of_0_7(self) -> None:
-        with AS_IN_0_7:
-            own = self.error_of_payment(lambda call: raise_in_worker(call, BankDown("closed")))
-        self.assertIs(holdfast.Failed, type(own))
 
     def test_on_lost_reports_a_loss_that_came_before_it(self) -> None:
         async def program(m: Any, is_aio: bool) -> Any:

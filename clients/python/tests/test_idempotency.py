@@ -1,5 +1,6 @@
 """A client sends an idempotency key to every host that knows keys, and to no other."""
 import asyncio
+import queue
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
@@ -26,10 +27,16 @@ def pay_with_asyncio(address, key):
 
 
 class Host(ScriptedHost):
-    knows_keys = True
+    server = "holdfast/0.9.0"
+
+    def __init__(self):
+        self.greeted_as_old = queue.Queue()
+        super().__init__()
 
     def welcome(self, body):
-        return dict(super().welcome(body), idempotency_keys=self.knows_keys)
+        if self.server != Host.server:
+            self.greeted_as_old.put(body)
+        return dict(super().welcome(body), server=self.server)
 
     def told(self, connection, frame):
         if frame.get("body", {}).get("op") == "find":
@@ -54,20 +61,18 @@ class KeysTest(unittest.TestCase):
             repeat.answer(80)
             self.assertEqual(('évt "81"', 80), (repeat.body["idempotency_key"], paid.result(LATEST_S)))
 
-    def test_an_earlier_host_gets_no_such_call(self):
-        for host, pay in self.paying():
-            host.knows_keys = False
-            self.assertRaisesRegex(holdfast.Unavailable, "did not run.*upgrade the host", pay("k").result, LATEST_S)
-            self.assertTrue(host.frames.empty())
-
     def test_an_earlier_host_gets_no_repeat(self):
         for host, pay in self.paying():
             paid = pay("k")
             host.next("pay")
-            host.knows_keys = False
+            host.server = "holdfast/0.4.0"  # which would ignore the key
             host.drop_connections()
-            self.assertRaisesRegex(holdfast.Unknown, "may have run.*upgrade the host", paid.result, LATEST_S)
+            for _ in range(2):  # so the client has left after the first
+                host.greeted_as_old.get(timeout=LATEST_S)
             self.assertTrue(host.frames.empty())
+            host.server = Host.server
+            host.next("pay").answer(80)
+            self.assertEqual(80, paid.result(LATEST_S))
 
     def test_an_argument_of_that_name_is_no_key(self):
         with Host() as host:

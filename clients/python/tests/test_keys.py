@@ -9,9 +9,7 @@ from unittest import mock
 import holdfast
 from holdfast import aio, manager, worker
 
-from . import bad_host
 from .host import HOST, KEY
-from .scripted_host import ScriptedHost
 
 KEYS = {
     b"\xef\xbb\xbf a key\t\r\n\n": b"a key",
@@ -51,7 +49,3 @@ class KeysTest(unittest.TestCase):
 
     def test_what_an_editor_has_added_does_not_count(self) -> None:
         connect_both(HOST, b"\xef\xbb\xbf" + KEY + b" \r\n")
-
-    def test_an_earlier_host_may_have_the_key_with_its_line_end(self) -> None:
-        with mock.patch.object(bad_host, "KEY", b"a key\n"), ScriptedHost() as host:
-            connect_both(host.address, b"a key\n")

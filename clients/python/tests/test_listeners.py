@@ -135,7 +135,7 @@ class ThreadsTest(unittest.IsolatedAsyncioTestCase):
         await self.connect(instances=True)
         self.assertIsInstance(await done(self.foyer.echo(Point())), Point)
         self.assertIs(done, await done(self.foyer.echo(done)))
-        with self.assertRaisesRegex(TypeError, "cannot pickle.*Java object.*0.8 or later"):
+        with self.assertRaisesRegex(TypeError, "cannot pickle.*Java object"):
             await done(self.foyer.echo(self.heard.put))
 
     async def test_a_listener_survives_a_reconnect(self) -> None:
@@ -211,7 +211,7 @@ class AsyncioTest(ThreadsTest):
 
 
 class ScriptedTest(unittest.TestCase):
-    """The races and older hosts that a real host cannot show."""
+    """The races that a real host cannot show."""
 
     def setUp(self) -> None:
         self.host, self.thread = scripted_host.ScriptedHost(), ThreadPoolExecutor(1)
@@ -248,11 +248,8 @@ class ScriptedTest(unittest.TestCase):
         self.host.next("$events").fail("Unknown")
         self.assertEqual((["s", 7], "once"), (list(self.host.next("$events").args), self.heard.get(timeout=LATEST_S)))
 
-    def test_a_dict_names_the_host_that_it_needs_and_reports_a_gap_for_what_is_too_large(self) -> None:
+    def test_a_dict_reports_a_gap_for_what_is_too_large(self) -> None:
         stock = self.client.dict()
-        refused = self.thread.submit(stock.listen, self.heard.put)
-        self.host.next("facts").fail("BadArguments")
-        self.assertIn("0.8 or later", str(refused.exception(LATEST_S)))
         self.thread.submit(stock.listen, self.heard.put)
         gap = {"facts": [], "next": 5, "gap": {"number": 4, "state": None}, "incarnation": 7}
         self.host.next("facts").answer(gap)

@@ -110,16 +110,6 @@ class OutagesTest(unittest.TestCase):
             self.assertEqual(7, client.result())
 
     @with_both
-    def test_an_older_host_hears_no_confirmations(self, is_aio):
-        async def program(m, is_aio):
-            return await of(m.named("jobs").Queue().get(), is_aio)
-        with ScriptedHost(confirms=False) as host:
-            client = Client(host, is_aio).run(program)
-            host.next("get").answer("job")
-            self.assertEqual("job", client.result())
-            self.assertTrue(host.frames.empty())
-
-    @with_both
     def test_a_confirmation_that_may_be_lost_is_repeated(self, is_aio):
         async def program(m, is_aio):
             jobs = m.named("jobs").Queue()
@@ -315,7 +305,7 @@ class OutagesTest(unittest.TestCase):
             host.drop_connections()
             add = host.next("add")
             self.assertEqual(7, add.body["incarnation"])
-            add.fail("ObjectGone", "this reference means an earlier object 'hits', which was dropped")
+            add.fail("ObjectGone", about="hits", late=True)
             host.next("find").answer({"name": "hits", "type": "counter", "incarnation": 8, "created": False})
             with self.assertRaises(holdfast.Unknown):
                 client.result()
@@ -340,7 +330,7 @@ class OutagesTest(unittest.TestCase):
             client = Client(host, is_aio).run(program)
             host.next("add")
             host.drop_connections()
-            host.next("add").fail("ObjectGone", "this reference means an earlier object 'hits', which was dropped")
+            host.next("add").fail("ObjectGone", about="hits", late=True)
             self.assertRaises(holdfast.Unknown, client.result)
 
     @with_both

@@ -65,7 +65,3 @@ class PagesTest(unittest.TestCase):
             for key in list(staying)[:3]:
                 del self.dict[key], staying[key]
         self.assertEqual([entry for entry in pages.whole() if entry[0] in staying], list(staying.items()))
-
-    def test_at_a_host_without_pages_it_stays_too_large(self) -> None:
-        with self.assertRaisesRegex(holdfast.TooLarge, "does not fit.*upgrade the host"):
-            Pages("dict", "keys", (), holdfast.TooLarge("it does not fit")).failed(holdfast.NoSuchOperation("no"))

@@ -10,7 +10,7 @@ import unittest
 from types import SimpleNamespace
 
 import holdfast
-from holdfast import errors, protocol, values, versions
+from holdfast import errors, protocol, values
 from holdfast.protocol import Call, Session, Settings, addresses_of, framed, prefix_of
 from holdfast.proxy import Proxy
 from holdfast.times import in_ms, patience_of, wait_of
@@ -162,21 +162,14 @@ class ProtocolTest(unittest.TestCase):
         self.assertIsInstance(errors.error_of("Failed", "SystemExit", "1", (1,), ""), holdfast.Failed)
         self.assertIsInstance(errors.error_of("Failed", "UnicodeDecodeError", "x", ("x",), ""), holdfast.Failed)
 
-    def test_the_fields_of_an_error_are_enough_and_so_is_its_sentence(self):
-        def error(code, message, **fields):
-            return session()._error({"error": dict(fields, code=code, message=message)})
+    def test_only_the_fields_of_an_error_say_what_it_is_about(self):
+        def read(message, **fields):
+            error = session()._error({"error": dict(fields, code="ObjectGone", message=message)})
+            return error._about, error._late, error._expired
 
-        gone = "the object 'a' is gone; ask for the name again to get a new one"
-        for reads, code, sentence, fields in (
-                (versions.came_late, "ObjectGone", gone, {"late": True}),
-                (lambda it: versions.is_about(it, "a"), "NoSuchObject", "no object is called 'a'", {}),
-                (versions.lacks_type, "BadArguments", "no type is called 'a'", {})):
-            with self.subTest(code):
-                self.assertTrue(reads(error(code, "other words", about="a", **fields)))
-                self.assertTrue(reads(error(code, sentence)))
-                self.assertFalse(reads(error(code, "other words")))
-        self.assertFalse(versions.came_late(error("ObjectGone", gone, about="a")))
-        self.assertFalse(versions.is_about(error("ObjectGone", gone, about="b"), "a"))
+        self.assertEqual(("a", True, False), read("other words", about="a", late=True))
+        self.assertEqual(("a", False, True), read("other words", about="a", expired=True))
+        self.assertEqual((None, False, False), read("the object 'a' has expired: 'a' is gone; ask for the name again"))
 
     def test_every_error_of_the_host_has_a_class(self):
         import json

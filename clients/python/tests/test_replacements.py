@@ -47,8 +47,8 @@ class ForgetfulHost(BadHost):
             name = Told(connection, frame).args[0]
             result = {"name": name, "type": "counter", "created": False, "incarnation": self.objects[name]}
         elif name in self.expired or name not in self.objects:
-            error = {"code": "ObjectGone" if name in self.expired else "NoSuchObject",
-                     "message": "the object '%s' has expired" % name if name in self.expired else "no object"}
+            error = {"code": "ObjectGone" if name in self.expired else "NoSuchObject", "message": "no object",
+                     "about": name, "expired": name in self.expired}
             self.expired.discard(name)
             connection.sendall(framed(json.dumps({"type": "err", "address": frame["replyAddress"], "error": error})))
             return

@@ -247,16 +247,7 @@ class HostContractTest(KitContractTest):
                     self.assertEqual(["10.10", "-0.05", "100"], [str(each.total) async for _, each in anns])
                 self.assertEqual(3, await anns.count())
                 self.assertEqual({"total": Decimal("110.05")}, (await anns.totals("total")).sums)
-                with mock.patch.object(type(m.host), "_call", side_effect=holdfast.NoSuchOperation("none")):
-                    with self.assertRaisesRegex(holdfast.NoSuchOperation, "too old"):
-                        await anns.page(1)
         asyncio.run(main())
-
-    def test_an_old_host_is_not_asked_for_an_unsorted_page(self) -> None:
-        with mock.patch.object(type(self.source.host), "_call", side_effect=holdfast.NoSuchOperation("none")) as asked:
-            self.assertRaisesRegex(holdfast.NoSuchOperation, "too old", search(self.source, Purchase).page, 1)
-            self.assertRaisesRegex(holdfast.NoSuchOperation, "too old", search(self.source, "purchase").count)
-        self.assertNotIn("actor_states", str(asked.call_args_list))
 
     @release
     def test_a_host_takes_each_index_that_the_kit_takes(self) -> None:

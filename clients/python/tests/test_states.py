@@ -275,16 +275,15 @@ class HostTest(unittest.TestCase):
                         await m.until(atlas, count, lambda now: now > 1, timeout=0.01)
         asyncio.run(main())
 
-    def test_a_question_outlasts_its_worker_skips_equal_answers_and_trusts_the_class_at_an_old_host(self) -> None:
-        atlas, old = self.m.actor(Atlas, self.key), holdfast.NoSuchOperation("host has no operation")
+    def test_a_question_outlasts_its_worker_and_skips_equal_answers(self) -> None:
+        atlas = self.m.actor(Atlas, self.key)
         answers = [["Ulm"], holdfast.Unavailable("no worker"), ["Ulm"], []]
-        of_host = [each for number in (1, 2, 2, 3, 3) for each in ({"number": number}, old)]
+        of_host = [each for number in (1, 2, 2, 3) for each in ({"number": number}, None)]
         with mock.patch.object(type(self.m.host), "_call", side_effect=of_host) as asked, \
                 mock.patch("holdfast.states.time"), \
                 mock.patch.object(questions.Asking, "method", return_value=mock.Mock(side_effect=answers)):
             follower = self.m.follow(atlas, Atlas.beginning)
             self.assertEqual(["Ulm", []], [next(follower).pop(), next(follower)])
-            self.assertRaises(holdfast.NoSuchOperation, next, self.m.follow(atlas, lambda one: one.add("Bonn")))
         self.assertEqual([(1, 20_000), (2, 20_000)], [each.args[2:] for each in asked.call_args_list[2:7:4]])
         self.assertEqual((1, 0), asked.call_args_list[4].args[2:])
 

@@ -1,31 +1,55 @@
-"""What a program hears from a host that is older than its client."""
+"""Which hosts and which switches this client takes."""
+import asyncio
+import os
+import subprocess
+import sys
 import unittest
+from typing import Any
 
 import holdfast
+from holdfast import aio, versions
 
 from .scripted_host import KEY, ScriptedHost
 
-LACKS = "limiter has no parameter 'limit'; it takes [permits]"
+
+class Host(ScriptedHost):
+    def __init__(self, version: str) -> None:
+        self.version = version
+        super().__init__()
+
+    def welcome(self, body: Any) -> Any:
+        return dict(super().welcome(body), server="holdfast/" + self.version)
+
+
+def connect_in_thread(address: Any) -> None:
+    holdfast.Manager(address, KEY).shutdown()
+
+
+def connect_with_asyncio(address: Any) -> None:
+    async def connect() -> None:
+        async with aio.Manager(address, KEY):
+            pass
+    asyncio.run(connect())
 
 
 class VersionsTest(unittest.TestCase):
-    def refusal(self, version: str, message: str) -> str:
-        with ScriptedHost() as host:
-            welcome = host.welcome
-            host.welcome = lambda body: dict(welcome(body), server="holdfast/" + version)
-            host.frames.put = lambda told: told.fail("BadArguments", message)
-            with holdfast.Manager(host.address, KEY) as manager, self.assertRaises(holdfast.BadArguments) as refused:
-                manager.Limiter().available()
-        return str(refused.exception)
+    def test_an_older_host_is_refused_with_the_version_that_it_needs(self) -> None:
+        for connect in connect_in_thread, connect_with_asyncio:
+            with Host("0.8.0") as host:
+                self.assertRaisesRegex(holdfast.Unavailable, "holdfast/0.8.0.*upgrade the host to Holdfast 0.9",
+                                       connect, host.address)
+                self.assertEqual([], host.wishes)
 
-    def test_an_older_host_that_lacks_a_name_is_called_too_old(self) -> None:
-        self.assertEqual("%s. If the name is right, the host is too old: it has version 0.1.0, and this client %s. "
-                         "Upgrade the host" % (LACKS, holdfast.__version__), self.refusal("0.1.0", LACKS))
+    def test_a_recent_host_learns_the_version_of_the_client(self) -> None:
+        for version in "0.9.0", "0.10.0", holdfast.__version__, "development":
+            with Host(version) as host:
+                connect_in_thread(host.address)
+                self.assertEqual(versions.OF_CLIENT, host.wishes[0]["version"])
 
-    def test_so_is_one_that_cannot_return_a_child(self) -> None:
-        self.assertIn("upgrade the host", holdfast.versions.explained_failure(
-            "it has no public getters or fields; make it a record, or add getters. The operation has run"))
-
-    def test_other_refusals_stay_as_they_are(self) -> None:
-        for version, message in (holdfast.__version__, LACKS), ("development", LACKS), ("0.1.0", "it is negative"):
-            self.assertEqual(message, self.refusal(version, message))
+    def test_a_removed_switch_stops_the_start(self) -> None:
+        for name, value in ("HOLDFAST_PROXIES", "0.7"), ("HOLDFAST_VALUE_FORMS", "0.3"), ("HOLDFAST_WAITS", "0.6"):
+            environment = dict(os.environ, PYTHONPATH=os.path.dirname(holdfast.__path__[0]), **{name: value})
+            ended = subprocess.run([sys.executable, "-c", "import holdfast"], env=environment, capture_output=True,
+                                   text=True)
+            self.assertEqual(1, ended.returncode)
+            self.assertRegex(ended.stderr, name + " was removed.*docs/upgrading.md")

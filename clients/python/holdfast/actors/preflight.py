@@ -23,9 +23,7 @@ from .worker.links import unpickled
 
 
 class NewCode:
-    def __init__(self, classes: List[Type[Actor]], gives_trials: bool) -> None:
-        """@param gives_trials: false for the command of version 0.5, which takes only their objections"""
-        self._gives_trials = gives_trials
+    def __init__(self, classes: List[Type[Actor]]) -> None:
         self._classes = {kind._type: kind for kind in classes}
         self._tasks = turns.by_any_name(defined_tasks.values())
         self._schemas: Dict[str, List[Data]] = {}
@@ -41,8 +39,7 @@ class NewCode:
         self._schemas[type] = pickle.loads(schemas)
 
     def read(self, samples: List[Data]) -> Data:
-        trials = [self._trial(each) for each in samples]
-        return {"trials": trials} if self._gives_trials else {"objections": [each["objections"] for each in trials]}
+        return {"trials": [self._trial(each) for each in samples]}
 
     def _trial(self, sample: Data) -> Data:
         kind = self._classes[sample["type"]]
@@ -74,7 +71,7 @@ def _has_unopened(data: Any) -> bool:
     return False
 
 
-def main(module: str, *wanted: str) -> None:
+def main(module: str) -> None:
     # The module may print, or read its input.
     with open(os.dup(0), "rb") as requests, open(os.dup(1), "w") as answers, open(os.devnull) as nothing:
         os.dup2(nothing.fileno(), 0)
@@ -82,7 +79,7 @@ def main(module: str, *wanted: str) -> None:
         sys.stdout = sys.stderr
         sys.path.insert(0, os.getcwd())
         importlib.import_module(module)
-        code = NewCode(classes_of(module), "trials" in wanted)
+        code = NewCode(classes_of(module))
         for line in requests:
             method, args = from_json(json.loads(line))
             answer = pickle.dumps(getattr(code, method)(*args), PROTOCOL)
@@ -90,4 +87,4 @@ def main(module: str, *wanted: str) -> None:
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    main(sys.argv[1])

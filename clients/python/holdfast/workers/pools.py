@@ -3,7 +3,7 @@
 import itertools
 import threading
 import weakref
-from multiprocessing import managers, pool
+from multiprocessing import pool
 
 from .links import WORKERS, Link
 from .pickles import dumps
@@ -33,13 +33,6 @@ class Group:
         for place in range(1, len(results)):
             self.tell(self.numbers[place] + ((True, results[place]),))
         return results[0]
-
-
-def takes_groups(link: Link) -> bool:
-    try:
-        return link.ask(WORKERS, "run_all", []) == []
-    except managers.RemoteError:
-        return False  # a host before version 0.3
 
 
 class Elsewhere:
@@ -101,8 +94,7 @@ class Pool(pool.ThreadPool):
             with Link(host) as link:
                 workers = sum(worker["code"] for worker in link.ask(WORKERS, "offered")["workers"])
                 processes = 2 * workers or 1  # while one task runs, the next waits in the host
-                if takes_groups(link):
-                    self._group_size = MOST_GROUPED // processes
+                self._group_size = MOST_GROUPED // processes
         self._elsewhere = Elsewhere(host, preparation)
         pool.Pool.__init__(self, processes)
         weakref.finalize(self, self._elsewhere.close)

@@ -203,7 +203,7 @@ class HouseRulesTest {
         + "|str\\((error|unfit|mismatch)\\)\\.(partition|startswith|endswith)").asPredicate();
     assertThat(linesThat(PRODUCT, hasAny("essage", "str(", "lacks", ".type()").and(reads)))
         .as("give the error a field, as ActorVerdict does")
-        .allMatch(place -> place.matches(".*/(OlderAnswers|OlderHost|versions" // the adapters
+        .allMatch(place -> place.matches(".*/(OlderAnswers" // the adapter
             + "|S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
             + "|ExceptionCopy|OwnExceptions" // they compare a copy with its original, and keep odd names out of logs
             // CPython's RemoteError is only a text, so the error's code is in it:

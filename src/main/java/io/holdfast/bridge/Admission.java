@@ -95,6 +95,7 @@ final class Admission {
       return;
     }
     try {
+      Handshake.requireRecentClient(request, body);
       if (body.get("op").equals(Value.of("advise"))) {
         advise(replyAddress, request, proved, body);
       } else {

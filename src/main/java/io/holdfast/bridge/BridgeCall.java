@@ -78,11 +78,6 @@ final class BridgeCall extends Call {
   }
 
   @Override
-  public boolean fillsInUnset() {
-    return connection.pickles() != null;
-  }
-
-  @Override
   public Source source() {
     return new Source("bridge", caller().session());
   }

@@ -6,7 +6,6 @@ import io.holdfast.access.Users;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.session.Session;
-import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -15,6 +14,7 @@ import io.holdfast.value.SharedKeys;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.OldestRelease;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,6 +115,20 @@ public final class Handshake {
         flag(body, "data_only"), flag(body, "confirms"), flag(body, "unset_notes"), resume);
   }
 
+  /**
+   * A client that names no version is admitted, because the field is optional. But one kind gives itself away: the
+   * Python package that takes pickles without the notes on unset fields would store such fields as set.
+   *
+   * @throws Denied if the client is too old
+   */
+  static void requireRecentClient(Login login, DictValue body) {
+    if (has(body, "version") ? OldestRelease.excludes(text(body, "version"))
+        : login.language().equals("python") && login.pickles() && login.confirms() && !login.unsetNotes()) {
+      throw new Denied("this client is too old for the host: upgrade it to Holdfast " + OldestRelease.NAME
+          + " or later. If you wrote it yourself, send \"version\": \"" + OldestRelease.NAME + "\" with the proof");
+    }
+  }
+
   private static int frameBytes(DictValue body) {
     Value value = body.get("frame");
     if (value == null || value == NoneValue.NONE) {
@@ -159,7 +173,7 @@ public final class Handshake {
         "session", session.id(), "secret", base64(session.secret()), "lease", session.leaseMs(), "resumed", resumed,
         "cluster", node.isPresent(), "frame", options.frameBytes, "calls", options.callsInFlight);
     Map<Value, Value> more = new LinkedHashMap<>(answer.entries());
-    more.put(Value.of(IdempotencyKey.FEATURE), Value.of(true));
+    more.put(Value.of("idempotency_keys"), Value.of(true));
     more.put(Value.of("spare_calls"), Value.of(options.spareCalls()));
     if (request.confirms()) {
       more.put(Value.of("confirms"), Value.of(true));

@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import io.holdfast.client.future.CallFutures;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.schemas.ReadersClasses;
 import io.holdfast.overview.StateTotals;
@@ -11,7 +10,6 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -94,12 +92,6 @@ public final class ActorSearch<S> extends StateStream<S> {
     @Override
     public boolean hasConditions() {
       return !wanted.where.isEmpty() || !operation.equals("actor_states");
-    }
-
-    @Override
-    public Throwable explained(Throwable why) {
-      return why instanceof NoSuchOperation lack && !operation.equals("actor_states") && OlderHost.isAbout(lack, "host")
-          ? new NoSuchOperation("this host is too old to sort or count actors; upgrade it") : why;
     }
   }
 

@@ -3,10 +3,8 @@ package io.holdfast.client;
 import io.holdfast.client.call.CallTerms;
 import io.holdfast.client.call.CancelSignal;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.TypedProxies;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
@@ -48,18 +46,10 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
     actor = ObjectProxy.behind(proxy).with(terms);
     readOnly = (T) TypedProxies.withObjects(actor.model(), (operation, arguments) -> {
       hasCalled = true;
-      return requireReading(operation)
+      // The class at the host decides, before each call, because a deployment can make an operation write.
+      return host.requireReading(name, operation.name())
           .compose(allowed -> actor.withNamedExceptions(actor.call(null, operation, arguments)));
     });
-  }
-
-  /**
-   * The class at the host decides, before each call, because a deployment can make an operation write. A host of
-   * version 0.4 cannot say, so there the mark in the interface counts.
-   */
-  private Future<Void> requireReading(OperationModel operation) {
-    return host.requireReading(name, operation.name()).recover(e ->
-        e instanceof NoSuchOperation && operation.reads() ? Future.succeededFuture() : Future.failedFuture(e));
   }
 
   @Override

@@ -62,33 +62,25 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
    * not part of it: they come from the file that it was in.
    */
   public static final class Key {
-    private final byte[] given;
     private final byte[] bytes;
 
-    private Key(byte[] given, byte[] bytes) {
+    private Key(byte[] bytes) {
       if (bytes.length == 0) {
         throw new IllegalArgumentException("'key' is empty; 'holdfast serve' writes the host's key to data/authkey");
       }
-      this.given = given;
       this.bytes = bytes;
     }
 
     private static Key of(byte[] key) {
-      byte[] bytes = Keys.of(key);
-      return new Key(key.clone(), bytes);
+      return new Key(Keys.of(key).clone());
     }
 
     private static Key ofContent(byte[] content) {
-      return new Key(content, Keys.ofContent(content));
+      return new Key(Keys.ofContent(content));
     }
 
     byte[] bytes() {
       return bytes;
-    }
-
-    /** The key with what is around it, for a host that has it so; empty if there is nothing. */
-    Optional<Key> asGiven() {
-      return given.length == bytes.length ? Optional.empty() : Optional.of(new Key(given, given));
     }
 
     @Override
@@ -201,10 +193,6 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
   /** The same address, with these hosts of its cluster to go on at when the first one is lost. */
   public BridgeAddress withOthers(List<Other> hosts) {
     return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, name, hosts, patienceMs);
-  }
-
-  BridgeAddress withKey(Key other) {
-    return new BridgeAddress(host, port, other, leaseMs, trustPath, user, certificate, name, others, patienceMs);
   }
 
   /** The same hosts, the next one first. */

@@ -24,7 +24,7 @@ import io.holdfast.wire.FrameJson;
 import io.holdfast.wire.FrameOutput;
 import io.holdfast.wire.Json;
 import io.holdfast.wire.JsonScanner;
-import io.holdfast.wire.OlderHost;
+import io.holdfast.wire.OldestRelease;
 import io.holdfast.wire.WireError;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -64,7 +64,6 @@ final class BridgeLink implements FrameDecoder.Sink {
   private final FrameDecoder decoder = new FrameDecoder(FRAME_LIMIT, this);
   private FrameOutput out = new FrameOutput(FRAME_LIMIT);
   private byte[] challenge;
-  private String server = ""; // what the host calls itself
   private Welcome welcome; // null until the handshake is over
   private long provedMs;
   private SocketLoan loan; // null unless another thread may be writing
@@ -206,7 +205,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       if (name.equals("result")) {
         result = ValueJson.read(in);
       } else if (name.equals("confirm")) {
-        confirm = welcome.confirms() && in.currentToken() == JsonToken.VALUE_TRUE;
+        confirm = in.currentToken() == JsonToken.VALUE_TRUE;
       } else {
         in.skipChildren();
       }
@@ -226,7 +225,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     } else if (type.equals("err")) {
       HoldfastException failure = WireError.read((DictValue) ValueJson.fromBytes(bytes, offset, length));
       if (number >= FIRST_CALL) {
-        path.answered(number, null, OlderHost.explained(failure, server, OlderHost.CLIENT), false);
+        path.answered(number, null, failure, false);
       } else {
         said = failure;
         if (welcome == null && number >= 0) { // the handshake has failed; after other errors the host closes
@@ -274,10 +273,13 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   private void prove(DictValue hello) {
     challenge = Welcome.bytes(hello, "challenge");
-    server = hello.get("server") instanceof StringValue name ? name.value() : "";
     if (challenge.length != AuthProof.CHALLENGE_BYTES || !Value.of(AuthProof.PROTOCOL).equals(hello.get("protocol"))) {
       abandon(new Unavailable(address + " speaks another version of the protocol; this client speaks version "
           + AuthProof.PROTOCOL));
+      return;
+    } else if (hello.get("server") instanceof StringValue server && OldestRelease.excludes(server.value())) {
+      abandon(new Unavailable(address + " runs " + HoldfastException.shortened(server.value()) + ", which is too old "
+          + "for this client: upgrade the host to Holdfast " + OldestRelease.NAME + " or later"));
       return;
     }
     provedMs = System.nanoTime() / 1_000_000;
@@ -286,7 +288,8 @@ final class BridgeLink implements FrameDecoder.Sink {
     CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", AuthProof.base64(nonce),
         "proof", AuthProof.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
         "lease", address.leaseMs(), "idle", SessionLife.SILENCE_MS, "resume", resume,
-        "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true));
+        "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true,
+        "version", OldestRelease.OF_CLIENT));
     flush();
   }
 

@@ -154,13 +154,11 @@ public final class BridgePath implements CallPath {
       ticker = context.owner().setPeriodic(life.tickMs(), tick -> tick());
       connected.complete(this);
     }).onFailure(e -> {
-      Optional<BridgeAddress.Key> otherKey = e instanceof Denied ? address.key().asGiven() : Optional.empty();
-      otherKey.ifPresent(key -> address = address.withKey(key));
       if (lastingFailure == null && waitMs > 0 && !(e instanceof Denied)
           && (dialer.hasTlsFailed() || !(e instanceof Unavailable))) {
         lastingFailure = e;
       }
-      if (closing == null && (otherKey.isPresent() || !(e instanceof Denied) && nextOfRound())) {
+      if (closing == null && !(e instanceof Denied) && nextOfRound()) {
         openFirst(sinceMs, waitMs);
       } else if (closing != null || waitMs == 0 || e instanceof Denied) {
         failFirst(e);

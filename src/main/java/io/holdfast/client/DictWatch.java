@@ -1,7 +1,6 @@
 package io.holdfast.client;
 
 import io.holdfast.client.call.CallMaker;
-import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.types.DictChange;
@@ -99,10 +98,7 @@ final class DictWatch implements DictListening {
     }
   }
 
-  private void fail(Throwable failure) {
-    Throwable why = failure instanceof BadArguments
-        ? new BadArguments("listen needs a dict on a host of version 0.8 or later; upgrade the host, or use watch. "
-            + "The host said: " + failure.getMessage()) : failure;
+  private void fail(Throwable why) {
     if (!begun.tryFail(why)) {
       log.warn("a listener of the dict '{}' has ended: {}", dict.containerName(), why.getMessage());
       ended.tryFail(why);

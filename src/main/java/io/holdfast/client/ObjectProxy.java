@@ -185,7 +185,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   boolean meansSameAs(Object proxy) {
     ReferenceHandler handler = ReferenceHandler.behind(proxy);
     if (!((handler instanceof BlockingClient.Wrapper its ? its.operations().handler() : handler)
-        instanceof ObjectProxy other) || !isValue() || !other.isValue() || keepsIdentity() || other.keepsIdentity()
+        instanceof ObjectProxy other) || !isValue() || !other.isValue()
         || !Objects.equals(terms.key(), other.terms.key())) {
       return false;
     }
@@ -199,10 +199,6 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
         && calls.namespace().equals(other.calls.namespace());
   }
 
-  private boolean keepsIdentity() {
-    return calls.comparesByIdentity && reference.receivedAs() == null;
-  }
-
   private boolean meansName() {
     return reference.isByName() || reference.found().succeeded()
         && reference.found().result().incarnation() == CallTarget.ANY;
@@ -210,7 +206,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
 
   /** The proxy that makes an anonymous object learns its name only later. */
   int hashOfName() {
-    return keepsIdentity() ? System.identityHashCode(this) : Objects.hashCode(terms.key())
+    return Objects.hashCode(terms.key())
         + (Names.isAnonymous(reference.name()) && ReferenceNames.childIn(reference.name()) == null ? 0
             : reference.name().hashCode());
   }

@@ -1,6 +1,5 @@
 package io.holdfast.client;
 
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.value.DictValue;
@@ -57,8 +56,7 @@ final class PagedRead {
       return Future.failedFuture(failure);
     }
     read(Value.none(), LONGEST_PAGE);
-    return done.future().map(all -> whole()).recover(e -> Future.failedFuture(e instanceof NoSuchOperation
-        ? new TooLarge(failure.getMessage() + ". Or upgrade the host: then this client reads it in pages") : e));
+    return done.future().map(all -> whole());
   }
 
   private void read(Value offset, int most) {

@@ -4,7 +4,6 @@ import io.holdfast.client.call.CallMaker;
 import io.holdfast.client.call.CancelSignal;
 import io.holdfast.client.call.ClientCall;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
@@ -59,11 +58,6 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
 
     default boolean hasConditions() {
       return false;
-    }
-
-    /** The error for its caller. */
-    default Throwable explained(Throwable why) {
-      return why;
     }
 
     /** The stream has ended, and wants no more from such calls. */
@@ -277,8 +271,6 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
         passingFailure = null;
         items.addAll(done.result());
         tell();
-      } else if (!hasEnded && described != null && done.cause() instanceof NoSuchOperation) {
-        ask(arguments, reader, null); // a host of version 0.5 gives only what is stored
       } else if (!hasEnded) {
         failed(done.cause(), answer.future().succeeded() || client.calls.mayReconnect()
             || done.cause() instanceof Unavailable lack && lack.about() != null); // the host only lacks a class
@@ -297,7 +289,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   /** @param hasHost whether the host has answered, or may come back */
   private void failed(Throwable why, boolean hasHost) {
     if (!CallMaker.isOutage(why) || !hasHost || failures >= source.retries()) {
-      end(source.explained(why));
+      end(why);
       return;
     }
     isBusy = true;

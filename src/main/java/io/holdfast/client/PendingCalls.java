@@ -218,12 +218,6 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   /** Fails the call if it cannot be written. */
   private void write(PendingCall waiting, CallData data) {
     BridgeLink link = path.link;
-    if (data.idempotencyKey() != null && !link.welcome().takesIdempotencyKeys()) {
-      String why = path.address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
-      refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
-          : new Unavailable(waiting.call + " did not run: " + why));
-      return;
-    }
     long now = path.nowMs();
     try {
       CallFrames.call(link.out(), data, waiting.number, now);

@@ -33,9 +33,7 @@ final class RunningClasses {
     this.host = host;
   }
 
-  /**
-   * Completes on any thread. It never fails: a host of version 0.4 has no schemas, and then the reader's class decides.
-   */
+  /** Completes on any thread. It never fails: without the host's schemas, the reader's class decides. */
   Future<TypedReader> readerOf(ReadersClasses classes) {
     return classes == null || !classes.hasVersion() ? Future.succeededFuture(TypedReader.AS_STORED)
         : schemasOf(classes.type())

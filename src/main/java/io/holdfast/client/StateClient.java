@@ -7,7 +7,6 @@ import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.StateModel;
@@ -126,8 +125,7 @@ final class StateClient {
           Future<ActorState<S>> asStored = Future.succeededFuture(new ActorState<>(stored, type,
               new HostsView(reader, 0, null, null)));
           return !reader.needsHost(stored.version()) ? asStored : host(actor).readAs(reader.describe(false),
-              "actor_state", Value.list(Value.of(stored.actor()))).map(item -> reader.state(item, type))
-              .recover(why -> why instanceof NoSuchOperation ? asStored : Future.failedFuture(why));
+              "actor_state", Value.list(Value.of(stored.actor()))).map(item -> reader.state(item, type));
         })));
   }
 

@@ -17,7 +17,6 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -290,7 +289,7 @@ public final class Watch implements ReadStream<WatchEvent> {
     if (failure instanceof ObjectGone && isOfActor() && asked.incarnation() != CallTarget.ANY) {
       next = 0;
       tell();
-    } else if (failure instanceof ObjectGone gone && object.isByName() && OlderHost.cameLate(gone)) {
+    } else if (failure instanceof ObjectGone gone && object.isByName() && gone.late()) {
       object.renew(asked);
       target = null;
       next = 0;

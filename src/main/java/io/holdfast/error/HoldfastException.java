@@ -26,6 +26,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
   private final ErrorCode code;
   private String about;
   private boolean late;
+  private boolean expired;
 
   HoldfastException(ErrorCode code, String message) {
     super(message, null, false, true);
@@ -54,7 +55,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
   /** This error, which is no {@link Failed}, with another message. */
   @ApiStatus.Internal
   public HoldfastException reworded(String message) {
-    return about(about, late, of(code, message));
+    return expired(expired, about(about, late, of(code, message)));
   }
 
   /** Gives a new error its {@link #about()} and {@link #late()}. */
@@ -76,6 +77,20 @@ public abstract sealed class HoldfastException extends RuntimeException {
   @ApiStatus.Internal
   public boolean late() {
     return late;
+  }
+
+  /** Gives a new error its {@link #expired()}. */
+  @ApiStatus.Internal
+  public static <E extends HoldfastException> E expired(boolean expired, E made) {
+    HoldfastException error = made;
+    error.expired = expired;
+    return made;
+  }
+
+  /** Whether the object in {@link #about()} has ended because its time to live was over. */
+  @ApiStatus.Internal
+  public boolean expired() {
+    return expired;
   }
 
   private void recordStack() {
@@ -386,7 +401,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
 
     /**
      * The full names of the superclasses of a Java exception, the nearest first, without {@code Throwable}; at most 32.
-     * Empty if they are not known: for an exception from a worker or from a host of version 0.4, and in an answer that
+     * Empty if they are not known: for an exception from a worker, and in an answer that
      * a host repeats from its journal.
      */
     public List<String> superclasses() {

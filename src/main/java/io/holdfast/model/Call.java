@@ -151,12 +151,6 @@ public abstract class Call {
     return false;
   }
 
-  /** Whether its client makes models of pydantic, in which a missing field is unset and has its default. */
-  @ApiStatus.Internal
-  public boolean fillsInUnset() {
-    return false;
-  }
-
   /** Null unless an entrance has made the call. */
   public Source source() {
     return null;

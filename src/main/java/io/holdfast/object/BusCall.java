@@ -14,7 +14,6 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
 import io.holdfast.wire.CallFields;
-import io.holdfast.wire.OlderHost;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
@@ -114,7 +113,7 @@ public final class BusCall extends Call {
     } else if (failure == null) {
       message.reply(new JsonObject().put("result", tree(result)));
     } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
-        && OlderHost.isAbout(failure, target().name())) { // not another
+        && target().name().equals(failure.about())) { // not another
       message.reply(new ReplyException(ReplyFailure.NO_HANDLERS, failure.toString()));
     } else {
       refuse(message, failure);

@@ -871,23 +871,27 @@ public final class ObjectRuntime implements SessionLedger.Member {
     boolean wasIdle = live.common.expiry().idle();
     turn.commitCommon(new Expired());
     turn.close();
-    // Nobody waits in an idle object. Older clients know by these words that a call came late.
-    leave(wasIdle ? "has expired while it was idle: '" + live.name + "' is gone" : "has expired", wasIdle);
+    // Nobody waits in an idle object. Clients that lack the field "expired" know it by the words "' has expired".
+    leave(HoldfastException.expired(true, gone(wasIdle ? "has expired while it was idle" : "has expired", wasIdle)));
   }
 
   /** Ends the object, which frees its name. @param why as in "the object … was lost" */
   void dropBecause(String why) {
     inTurn(() -> {
       keepEnd(null, null);
-      leave(why, false);
+      leave(gone(why, false));
     });
   }
 
-  private void leave(String why, boolean late) {
+  private ObjectGone gone(String why, boolean late) {
+    return HoldfastException.about(live.name, late,
+        new ObjectGone("the object '" + live.name + "' " + why + "; ask for the name again to get a new one"));
+  }
+
+  private void leave(ObjectGone gone) {
     if (!live.hasEnded()) {
       host.drop();
-      end(HoldfastException.about(live.name, late,
-          new ObjectGone("the object '" + live.name + "' " + why + "; ask for the name again to get a new one")));
+      end(gone);
     }
   }
 

@@ -25,7 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  * </pre>
  *
  * An exception of a worker's code may also have {@code instance}, itself. An exception of Java code may have {@code
- * superclasses}, their names. Any other error may have {@code about} and {@code late}.
+ * superclasses}, their names. Any other error may have {@code about}, {@code late} and {@code expired}.
  */
 @ApiStatus.Internal
 public final class WireError {
@@ -44,6 +44,7 @@ public final class WireError {
   private static final byte[] SUPERCLASSES = Json.ascii(",\"superclasses\":");
   private static final byte[] ABOUT = Json.ascii(",\"about\":");
   private static final byte[] LATE = Json.ascii(",\"late\":true");
+  private static final byte[] EXPIRED = Json.ascii(",\"expired\":true");
   private static final byte[] END = Json.ascii("}}");
 
   private static final long HEAVIEST_INSTANCE = 1 << 20;
@@ -89,6 +90,9 @@ public final class WireError {
       if (failure.late()) {
         out.raw(LATE);
       }
+      if (failure.expired()) {
+        out.raw(EXPIRED);
+      }
     }
     out.raw(END).end();
   }
@@ -118,8 +122,9 @@ public final class WireError {
       return new Failed(text(error, "type"), text(error, "message"), arguments, text(error, "stack"),
           error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")), error.get("attributes"));
     }
-    return HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
-        Value.of(true).equals(error.get("late")), HoldfastException.of(code, text(error, "message")));
+    return HoldfastException.expired(Value.of(true).equals(error.get("expired")),
+        HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
+            Value.of(true).equals(error.get("late")), HoldfastException.of(code, text(error, "message"))));
   }
 
   private static String text(DictValue dict, String key) {

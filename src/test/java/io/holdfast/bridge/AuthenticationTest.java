@@ -56,6 +56,23 @@ class AuthenticationTest extends BridgeHost {
   }
 
   @Test
+  void aClientThatIsTooOldIsToldTheVersionThatItNeeds() {
+    JsonObject python = JsonObject.of("language", "python", "pickles", true, "confirms", true);
+    for (JsonObject old : new JsonObject[] {JsonObject.of("version", "0.8"), python}) {
+      RawClient client = stranger();
+      byte[] challenge = client.challenge();
+      assertThat(client.prove(old, challenge, NONCE, AuthProof.client(RawClient.KEY, challenge, NONCE))
+          .getString("message")).startsWith("Denied:").contains("upgrade it to Holdfast 0.9 or later");
+      assertThat(client.ask("holdfast.objects", JsonObject.of("op", "status")).getString("message"))
+          .contains("authenticate first");
+    }
+    assertThat(Stream.of(JsonObject.of("version", "0.9"), JsonObject.of("version", "0.10.1"),
+        JsonObject.of("language", "python", "pickles", true), python.copy().put("unset_notes", true),
+        python.copy().put("version", "0.9")).map(wish -> stranger().authenticate(wish).getString("session")))
+        .doesNotContainNull();
+  }
+
+  @Test
   void aWrongKeyIsToldAndTheConnectionEnds() {
     RawClient client = stranger();
     byte[] challenge = client.challenge();

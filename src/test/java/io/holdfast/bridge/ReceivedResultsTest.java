@@ -97,17 +97,6 @@ class ReceivedResultsTest {
   }
 
   @Test
-  void anOlderHostIsToldNothing() {
-    connect(new JsonObject(), 10_000);
-    script.put("get", (frame, from) -> from.taken(frame, "item"));
-    script.put("size", (frame, from) -> from.result(frame, 0));
-    SharedQueue<String> jobs = objects.queue("jobs", String.class);
-    assertThat(await(jobs.get())).isEqualTo("item");
-    await(jobs.size());
-    assertThat(host.heard(RECEIVED)).isEmpty();
-  }
-
-  @Test
   void whatIsToldAsTheConnectionBreaksIsToldAgain() {
     connect();
     script.put("get", (frame, from) -> from.taken(frame, "item"));

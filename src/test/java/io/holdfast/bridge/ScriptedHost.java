@@ -104,7 +104,8 @@ final class ScriptedHost {
       heard.add(frame);
       script.accept(frame, connection);
     } else if (body.getString("op").equals("hello")) {
-      connection.answer(frame, new JsonObject().put("challenge", BASE64.encodeToString(CHALLENGE)).put("protocol", 1));
+      connection.answer(frame, new JsonObject().put("challenge", BASE64.encodeToString(CHALLENGE)).put("protocol", 1)
+          .put("server", welcome.getString("server")));
     } else if (body.getString("op").equals("prove")) {
       heard.add(frame);
       connection.answer(frame, proof(frame)

@@ -35,8 +35,6 @@ class BridgeAddressTest {
     for (String given : List.of("k ey", "k ey\n", "\ufeffk ey\r\n", "\r\n\n k ey\t\n\n")) {
       BridgeAddress.Key key = BridgeAddress.of("one", given).key();
       assertThat(key.bytes()).asString(StandardCharsets.UTF_8).isEqualTo("k ey");
-      assertThat(key.asGiven().map(BridgeAddress.Key::bytes).orElse(key.bytes())).asString(StandardCharsets.UTF_8)
-          .isEqualTo(given);
     }
   }
 

@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.ObjectKit;
@@ -47,9 +46,7 @@ class PagedReadTest {
 
   @ParameterizedTest
   @CsvSource({"dict", "list", "set"})
-  void aReadFailsIfTheHostIsOldAnItemIsTooLargeOrTheObjectIsGone(String type) {
-    assertThat(failure(type, new NoSuchOperation("unknown"))).isInstanceOf(TooLarge.class)
-        .hasMessageContainingAll("it does not fit", "upgrade the host");
+  void aReadFailsIfAnItemIsTooLargeOrTheObjectIsGone(String type) {
     assertThat(failure(type, new TooLarge("one item"))).hasMessage("one item");
     assertThat(failure(type, new ObjectGone("dropped"))).isInstanceOf(ObjectGone.class);
   }

@@ -3,6 +3,7 @@ package io.holdfast.contract;
 import io.holdfast.client.CallPath;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.host.objects.Missing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -109,8 +110,7 @@ final class BusPath implements CallPath {
     }
     if (reply.failureCode() < 0) { // nobody listens there, so no host could say which of the two it is
       return target.incarnation() == CallTarget.ANY ? new HoldfastException.NoSuchObject(reply.getMessage())
-          : new HoldfastException.ObjectGone("the object '" + target.name() + "' is gone; ask for the name again to "
-              + "get a new one");
+          : Missing.gone(target.name());
     }
     ErrorCode code = ErrorCode.ofNumber(reply.failureCode());
     String message = reply.getMessage().substring(code.label().length() + 2);

@@ -34,7 +34,7 @@ class IdleObjectTest {
   void aCallThatComesBeforeALateTimerIsToldThatItHasNotRun() {
     kit.passTimeWithLateTimers(1_000);
     assertThat(kit.callAnonymously("add").failure())
-        .isInstanceOfSatisfying(ObjectGone.class, gone -> assertThat(gone.late()).isTrue())
-        .hasMessageContaining("' is gone; ask for the name again");
+        .isInstanceOfSatisfying(ObjectGone.class, gone -> assertThat(gone.late() && gone.expired()).isTrue())
+        .hasMessageContaining("' has expired");
   }
 }

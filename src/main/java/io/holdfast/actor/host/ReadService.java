@@ -18,12 +18,14 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.ShownResults;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StateTotals;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.Method;
@@ -55,7 +57,8 @@ record ReadService(HostedActors actors, StateService states, SearchService searc
 
   @Override
   public Value shown(Call call, String operation, Value result) {
-    return new NotesForClients(call, actors.classes()).shown(operation, result);
+    return !READS.contains(operation) && !operation.equals("read_as") || call.readsNotes() ? result
+        : UnsetNotes.hidden(result, ShownResults.areWanted(call));
   }
 
   @Needs(Right.WATCH)

@@ -39,7 +39,6 @@ import io.holdfast.overview.StoredCallPage;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -189,7 +188,7 @@ final class StateService {
   /** The error is about the type of the object. Only that of an actor is also the beginning of its name. */
   private HoldfastException lacks(String actor, NoSuchOperation operation) {
     String type = ActorNames.type(actor);
-    boolean isActor = OlderHost.isAbout(operation, type) && (actors.reserves(actor)
+    boolean isActor = type.equals(operation.about()) && (actors.reserves(actor)
         || BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(type)));
     return isActor && !directory.isAlone() ? operation
         : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations");

@@ -7,7 +7,6 @@ import io.holdfast.actor.preflight.StoredData.SchedulePage;
 import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorSchemas;
@@ -104,24 +103,9 @@ public final class Preflight {
     if (!changedAmounts.isEmpty()) {
       checkSchedules();
     }
-    if (!host.hasAllCalls()) {
-      report.add("", "calls", Severity.UNCHECKED, "reminders that are not due, continuations, and calls that have only "
-          + "just been made. A host of version 0.4 lists only what 'holdfast failed' shows");
-    }
   }
 
   // ---------------------------------------------------------------- schemas
-
-  /** Null if the host is too old. */
-  private ActorSchemas schemasOf(String type) {
-    try {
-      return schemas.computeIfAbsent(type, first -> HostPages.begin(() -> host.schemas(type)).get());
-    } catch (NoSuchOperation tooOld) {
-      report.add("", "schema", Severity.UNCHECKED, "what running callers and consumers would meet, and changed "
-          + "positions. A host of version 0.4 has no schemas; upgrade the hosts first, with the old classes");
-      return null;
-    }
-  }
 
   private void compare(Declared type) {
     try {
@@ -129,10 +113,9 @@ public final class Preflight {
     } catch (IllegalArgumentException unfit) {
       report.add(type.name(), "indexes", Severity.STUCK, "hosts would refuse the class: " + unfit.getMessage());
     }
-    ActorSchemas known = schemasOf(type.name());
-    List<Value> all = new ArrayList<>(known == null ? List.of() : known.remembered());
-    Optional<Value> running = known == null ? Optional.empty() : known.running();
-    running.filter(each -> !ClassSchema.parse(each).operations().isEmpty() || !type.hasActors()) // else an outline
+    ActorSchemas known = schemas.computeIfAbsent(type.name(), name -> HostPages.begin(() -> host.schemas(name)).get());
+    List<Value> all = new ArrayList<>(known.remembered());
+    known.running().filter(each -> !ClassSchema.parse(each).operations().isEmpty() || !type.hasActors()) // or outline
         .ifPresent(all::add);
     // While no worker runs, its callers most likely have the latest class. Tasks may share their name with a type.
     List<ClassSchema> own = all.stream().map(ClassSchema::parse)
@@ -143,11 +126,11 @@ public final class Preflight {
       changes.put(type, new SchemaChanges(type, old.get(), ClassSchema.parse(type.schema().get())));
       ofPrograms.ifPresent(severity -> changes.get(type).addOfPrograms(report, severity));
       changes.get(type).addOfStored(report);
-    } else if (known != null && ofPrograms.isPresent()) {
+    } else if (ofPrograms.isPresent()) {
       report.add(type.name(), "schema", Severity.UNCHECKED, "what running programs would meet. There are no two "
-          + "schemas to compare: the name is new, its workers have version 0.4, or a schema is too large");
+          + "schemas to compare: the name is new, its workers have sent none, or a schema is too large");
     }
-    if (known != null && type.hasActors()) {
+    if (type.hasActors()) {
       known.storedVersion().filter(stored -> stored < type.version()).ifPresent(stored ->
           report.add(type.name(), "schema", Severity.LOSS, "a rollback to version " + stored + " is under way. Beside "
               + "the code that runs now, this class would lose whatever version " + stored + " cannot hold"
@@ -314,10 +297,6 @@ public final class Preflight {
       if (trial.upgraded()) {
         changedAmounts.computeIfAbsent(check.sample.type(), type -> reviewers.get(actors.get(type))
             .changedAmount(check.sample.name(), check.sample.version(), check.sample.value(), trial).orElse(null));
-      }
-      if (check.sample.version() > 0 && trial.objections().isEmpty() && trial.read().isEmpty()) {
-        report.add("", "changes", Severity.UNCHECKED, "what changes, and the downgrade. Python has an earlier version "
-            + "of the package holdfast; upgrade it");
       }
     }
     checked += checks.size();

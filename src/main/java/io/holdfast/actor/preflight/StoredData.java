@@ -30,11 +30,6 @@ public interface StoredData {
   /** The calls that the code of these types will read. A host of version 0.4 gives only those that have been tried. */
   Future<StoredCallPage> calls(List<String> types, String after);
 
-  /** False once {@link #calls} has met such a host. */
-  default boolean hasAllCalls() {
-    return true;
-  }
-
   /** A kit has no schedules. */
   default Future<SchedulePage> schedules(String after) {
     return Future.succeededFuture(new SchedulePage(List.of(), Optional.empty()));

@@ -319,7 +319,8 @@ public final class ActorTable implements ServedTable {
     String type = ActorNames.type(actor);
     if (classes.find(type) == null && host.needsClassOfTarget() && !(covers(actor) && classWaitMs(type) > 0)) {
       String why = "'" + actor + "' cannot be called: " + classes.missing(type);
-      throw waits || covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
+      throw waits || covers(actor) ? new Unavailable(why)
+          : HoldfastException.about(actor, false, new NoSuchObject(why));
     }
     return actor;
   }

@@ -5,7 +5,6 @@ import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
@@ -128,8 +127,6 @@ public final class MigrateCommand implements CliCommand {
     report.expect(type);
     TypeMigration trial = new TypeMigration(vertx, host, type, to == null ? 0 : to);
     return withProgress(terminal, vertx, host, trial, trial.tryOut(review -> report.add(type, review)))
-        .recover(why -> Future.failedFuture(why instanceof NoSuchOperation
-            ? new NoSuchOperation("a host is too old for --dry-run; upgrade it, or run 'holdfast preflight'") : why))
         .map(done -> client.json() && !dryRun && reporting.passes(report) ? ExitCode.OK // the counts will follow
             : reporting.print(report, client.json(), terminal));
   }

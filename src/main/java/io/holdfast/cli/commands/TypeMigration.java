@@ -5,7 +5,6 @@ import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -96,7 +95,7 @@ public final class TypeMigration {
    */
   Future<?> check() {
     return tryOut(Review::requireSteady).recover(why -> why instanceof BadArguments || why instanceof NoSuchObject
-        || why instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(why));
+        ? Future.succeededFuture() : Future.failedFuture(why));
   }
 
   /** Stores nothing, and gives the review of each value to the taker, one at a time. Fails with what that throws. */

@@ -5,7 +5,6 @@ import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.server.settings.ExitCode;
@@ -46,8 +45,6 @@ public final class TypesCommand implements CliCommand {
   @Override
   public Future<Integer> run(Terminal terminal) {
     return client.converse(terminal, objects -> objects.host().actorClasses(types)
-        .recover(failure -> Future.failedFuture(failure instanceof NoSuchOperation ? new NoSuchOperation(
-            "this host cannot describe its actors; that needs Holdfast 0.5 or later") : failure))
         .map(classes -> print(terminal, classes)));
   }
 
@@ -63,7 +60,7 @@ public final class TypesCommand implements CliCommand {
     }
     classes.stream().filter(each -> each.schema() == Value.none()).forEach(each -> terminal.say("warning: '"
         + each.type() + "' has no schema, so its operations take and return anything. Its class is deployed with "
-        + "perKey, or runs in a worker of version 0.4, which you can upgrade"));
+        + "perKey, or its worker has sent none"));
     if (client.json()) {
       classes.forEach(each -> terminal.out().println(ValueJson.toText(JavaValues.toValue(each))));
     } else {

@@ -1,16 +1,12 @@
 package io.holdfast.cli.preflight;
 
-import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.preflight.ObjectPreflight.StoredObjects;
 import io.holdfast.actor.preflight.StoredData;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
-import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.StatePage;
-import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedSchedule;
@@ -26,7 +22,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class HostData implements StoredData, StoredObjects {
   private final SharedObjects objects;
   private final HostOperations host;
-  private volatile boolean hasAllCalls = true;
 
   public HostData(SharedObjects objects) {
     this.objects = objects;
@@ -51,27 +46,7 @@ public final class HostData implements StoredData, StoredObjects {
 
   @Override
   public Future<StoredCallPage> calls(List<String> types, String after) {
-    return !hasAllCalls ? failedCalls(types, after) : host.storedCalls(types, after, PAGE)
-        .recover(why -> why instanceof NoSuchOperation ? failedCalls(types, "") : Future.failedFuture(why));
-  }
-
-  private Future<StoredCallPage> failedCalls(List<String> types, String after) {
-    return host.failedMessages("", after, PAGE).map(page -> {
-      hasAllCalls = false;
-      return new StoredCallPage(page.messages().stream().filter(one -> !one.call().op().equals(Refusal.NOTICE)
-          && types.contains(StoredCall.readerOf(one.call().object()))).map(HostData::asCall).toList(), page.next());
-    });
-  }
-
-  private static StoredCall asCall(FailedMessage one) {
-    String kind = one.reminder().isPresent() ? "reminder" : one.call().object().contains("/") ? "message" : "task";
-    return new StoredCall(one.actor(), one.id(), kind, !one.waits(), one.call(), Optional.empty(), Optional.empty(),
-        Optional.empty());
-  }
-
-  @Override
-  public boolean hasAllCalls() {
-    return hasAllCalls;
+    return host.storedCalls(types, after, PAGE);
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.holdfast.actor.preflight.NewCode;
 import io.holdfast.actor.preflight.NewCode.Declared;
 import io.holdfast.actor.preflight.NewCode.Sample;
 import io.holdfast.actor.preflight.Trial;
-import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.model.JavaValues;
 import io.holdfast.pickle.PickleLimits;
 import io.holdfast.pickle.PickleWriter;
@@ -23,7 +22,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -37,8 +35,7 @@ public final class PythonModule implements NewCode {
   private record Hello(List<Declared> declared) {
   }
 
-  /** The package of version 0.5 has only the objections. */
-  private record Verdicts(Optional<List<Trial>> trials, Optional<List<List<Objection>>> objections) {
+  private record Verdicts(List<Trial> trials) {
   }
 
   private final String module;
@@ -86,8 +83,7 @@ public final class PythonModule implements NewCode {
   public List<Trial> read(List<Sample> samples) {
     Value all = JavaValues.toValue(samples.stream().map(one -> new Sample(one.type(), one.reader(), one.name(),
         one.version(), pickled(one.value()), one.names(), one.slot(), one.actor())).toList());
-    Verdicts said = JavaValues.toJava(ask("read", all), Verdicts.class);
-    return said.trials.orElseGet(() -> said.objections.orElseThrow().stream().map(Trial::of).toList());
+    return JavaValues.toJava(ask("read", all), Verdicts.class).trials;
   }
 
   private Value pickled(Value value) {

@@ -312,7 +312,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
         return Answer.of(() -> raw.removeIf(key, stored));
       }
     } catch (Denied mayOnlyRemove) {
-      // that was all that version 0.3 needed here
+      // the permission to remove is enough
     }
     Value present = read(key);
     return present != null && ValueJson.toText(present).equals(ValueJson.toText(stored)) && delete(key);

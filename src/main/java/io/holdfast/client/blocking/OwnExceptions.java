@@ -2,7 +2,6 @@ package io.holdfast.client.blocking;
 
 import static io.holdfast.client.exceptions.ExceptionClasses.namesOf;
 
-import io.holdfast.client.EarlierRules;
 import io.holdfast.client.exceptions.ExceptionClasses;
 import io.holdfast.client.exceptions.ExceptionCopy;
 import io.holdfast.client.exceptions.NamedExceptions;
@@ -106,8 +105,7 @@ final class OwnExceptions {
   private boolean looksCancelled(Class<?> type, List<Class<?>> allowed, Method method) {
     return !throwsAll && CancellationException.class.isAssignableFrom(type)
         && allowed.stream().noneMatch(CancellationException.class::isAssignableFrom)
-        && (method.getReturnType().isAssignableFrom(CompletableFuture.class) && method.getReturnType() != Object.class
-            || EarlierRules.throwsSuperclasses());
+        && method.getReturnType().isAssignableFrom(CompletableFuture.class) && method.getReturnType() != Object.class;
   }
 
   /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
@@ -140,7 +138,7 @@ final class OwnExceptions {
     String type = copy.getClass().getName();
     if (!ExceptionCopy.canBeLogged(copy) && warnings.size() < MOST && warnings.add(type)) {
       log.warn("A shared object has thrown {}, and logging its copy fails, because a transient field is null there. "
-          + "Let its toString() accept that, or set HOLDFAST_PROXIES=0.7 to get the superclass instead", type);
+          + "Let its toString() accept that", type);
     }
     return copy;
   }
@@ -149,7 +147,7 @@ final class OwnExceptions {
     if (loss != null && ExceptionClasses.isName(failure.type()) && warnings.size() < MOST
         && warnings.add(failure.type())) {
       log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
-          + "the class on both sides, a host of version 0.8 or later, fields that are transient or hold at most "
+          + "the class on both sides, fields that are transient or hold at most "
           + "4 KB of plain data that no annotation masks, and a toString() that works without the transient ones",
           failure.type(), loss, thrown.getName());
     }

@@ -5,7 +5,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
@@ -47,7 +46,7 @@ final class QueueDrain<E> {
     List<Delivery<Value>> leased;
     try {
       leased = lease(Math.min(most, MOST_AT_ONCE));
-    } catch (Denied | Unavailable | NoSuchOperation refused) {
+    } catch (Denied | Unavailable refused) {
       return CANNOT_LEASE;
     }
     int added = 0;

@@ -18,7 +18,7 @@ public final class Lookout {
   public static final long PING_EVERY_MS = 500;
   /** A host that has left a ping unanswered for so long, and has sent nothing else, is silent. */
   public static final long SILENT_MS = 1_000;
-  /** A host that cannot be reached, or is too old for the question, is asked no more often than this. */
+  /** A host that cannot be reached is asked no more often than this. */
   private static final long ASK_EVERY_MS = 1_000;
 
   private enum Trouble { NONE, SILENT, NO_LEADER }

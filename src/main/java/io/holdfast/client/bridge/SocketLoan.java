@@ -72,8 +72,7 @@ public final class SocketLoan {
   /** On any thread. Returns false if nothing was sent; the loop then sends the call, or says why it cannot. */
   public boolean send(Call call, long nowMs) {
     String session = call.caller().session();
-    if (used.get() != null || session != null && !session.equals(welcome.session())
-        || call.idempotencyKey() != null && !welcome.takesIdempotencyKeys()) {
+    if (used.get() != null || session != null && !session.equals(welcome.session())) {
       return false;
     }
     FrameOutput out = new FrameOutput(frameLimit);

@@ -1,6 +1,5 @@
 package io.holdfast.client.bridge;
 
-import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -13,19 +12,18 @@ import org.jetbrains.annotations.ApiStatus;
  * What a host says at the end of the handshake. With it, a client can resume the session.
  *
  * @param isInCluster then the host may refuse a call that another host has run before
- * @param node the id of the host in its cluster; empty if it has none, or is too old to say
+ * @param node the id of the host in its cluster; empty if it has none
  * @param mostCalls how many unanswered calls the host accepts at a time
  */
 @ApiStatus.Internal
 public record Welcome(String session, byte[] secret, long leaseMs, boolean isResumed, boolean isInCluster,
-    Optional<String> node, boolean confirms, boolean takesIdempotencyKeys, long mostCalls, long spareCalls) {
+    Optional<String> node, long mostCalls, long spareCalls) {
 
   /** @throws IllegalArgumentException if the session or its secret is missing */
   public static Welcome of(DictValue answer) {
     return new Welcome(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0),
         isSet(answer, "resumed"), isSet(answer, "cluster"),
         answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty(),
-        isSet(answer, "confirms"), isSet(answer, IdempotencyKey.FEATURE),
         integer(answer, "calls", Long.MAX_VALUE), integer(answer, "spare_calls", 0));
   }
 

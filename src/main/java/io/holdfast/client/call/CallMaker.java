@@ -1,10 +1,10 @@
 package io.holdfast.client.call;
 
 import io.holdfast.client.CallPath;
-import io.holdfast.client.EarlierRules;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
 import io.holdfast.client.exceptions.NamedExceptions;
+import io.holdfast.client.future.CallFutures;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.ObjectGone;
@@ -30,7 +30,6 @@ import io.holdfast.types.HoldEnd;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.holdfast.wire.Replacements;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -63,7 +62,6 @@ public final class CallMaker {
 
   /** The open watches, which end with the client. */
   public final Set<Watch> watches = ConcurrentHashMap.newKeySet();
-  public final boolean comparesByIdentity = EarlierRules.comparesByIdentity();
   public final NamedExceptions exceptions;
   public final LostHolds lostHolds;
   final GivenUpCalls givenUp = new GivenUpCalls();
@@ -76,7 +74,6 @@ public final class CallMaker {
   private final CallPath path;
   private final CallMemory.ClientsMemory clientsMemory;
   private final LocalOutlet outlet; // null if nothing keeps answers, or if the path has its own
-  private final boolean withdraws = EarlierRules.withdraws();
   private final Set<Future<?>> heldBack = ConcurrentHashMap.newKeySet(); // each completes when a call is sent
   private volatile boolean sendsLastCalls;
 
@@ -273,12 +270,12 @@ public final class CallMaker {
     int wait = operation.waitParameter();
     boolean mayWait = wait < 0 ? Takings.of(operation) == null
         : !((Wait) arguments[wait]).isNone() || operation.name().equals("await"); // which waits for its lock, too
-    return withdraws && terms.onContext() && (mayWait || path.repeats());
+    return withdraws() && terms.onContext() && (mayWait || path.repeats());
   }
 
-  /** False if this client lets all calls continue after the program has given them up. */
+  /** False if this Vert.x does not let a client notice that the program has given a call up. */
   public boolean withdraws() {
-    return withdraws;
+    return CallFutures.EXTENSIBLE;
   }
 
   /** Asks the host what this operation takes at the object. The question waits for no other call of the program. */
@@ -367,11 +364,11 @@ public final class CallMaker {
   boolean goesOn(ClientCall call, HoldfastException failure) {
     CallRequest request = call.request();
     Reference at = request.at();
-    if (failure instanceof ObjectGone gone && OlderHost.hasExpired(gone)) {
+    if (failure instanceof ObjectGone gone && gone.expired()) {
       replacements.ends(call.target().name());
     }
     if (failure instanceof ObjectGone gone && at != null && at.isByName()
-        && (!request.waits() || OlderHost.cameLate(gone))) {
+        && (!request.waits() || gone.late())) {
       at.renew(call.target());
       at.await(request.order(), found -> {
         if (found.succeeded() && Reference.target(found.result()).equals(call.target())) {

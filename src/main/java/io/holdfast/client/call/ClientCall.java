@@ -8,7 +8,6 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -198,7 +197,7 @@ public final class ClientCall extends Call {
 
   /** An object that ended after the call was first sent may have run it. */
   private HoldfastException whatItMeans(ObjectGone gone) {
-    return repeated && (!request.waits() || OlderHost.cameLate(gone)) ? new Unknown(this
+    return repeated && (!request.waits() || gone.late()) ? new Unknown(this
         + " may have run: its answer was lost, and now its object is gone: " + gone.getMessage()) : gone;
   }
 

@@ -1,6 +1,5 @@
 package io.holdfast.client.exceptions;
 
-import io.holdfast.client.EarlierRules;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.call.ExceptionFields;
 import io.holdfast.value.DictValue;
@@ -18,7 +17,6 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record ExceptionCopy(Throwable made, List<String> missing) {
   private static final String MESSAGE = "its message";
-  private static final String PRINTED = "what it needs to be logged";
 
   /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
   public static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
@@ -64,9 +62,6 @@ public record ExceptionCopy(Throwable made, List<String> missing) {
       }
     } catch (LinkageError needsMissingClass) {
       missing.add("its fields");
-    }
-    if (!canBeLogged(made) && EarlierRules.throwsSuperclasses()) {
-      missing.add(PRINTED);
     }
     if (!messageOf(made, failure).equals(failure.getMessage())) {
       missing.add(MESSAGE);

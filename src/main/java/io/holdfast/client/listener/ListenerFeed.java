@@ -198,8 +198,7 @@ final class ListenerFeed {
           .forEach(each -> runOf(each, runs).addNotice(List.of(each), ListenerNotice.Kind.ENDED, why.getMessage()));
     }
     if (!opened.tryFail(!(why instanceof NoSuchOperation) ? why : new NoSuchOperation("'" + object + "' takes no "
-        + "listeners. Only a plain Java class in a host of version 0.8 or later does; upgrade the host, or share the "
-        + "object with SharedVerticle"))) {
+        + "listeners. Only a plain Java class does; share the object with SharedVerticle"))) {
       runs.values().forEach(EventRun::start);
     }
   }

@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
@@ -72,8 +73,9 @@ final class ClusterNames {
         }));
     link.answer(leadership.partition(), Release.class, Message.notice((from, said) -> places.forget(said.name, from)));
     link.answer(leadership.partition(), Lose.class, Message.notice((from, said) -> {
-      local.objects().lose(said.name, new ObjectGone("'" + said.name + "' was ended, because the cluster had another "
-          + "object of that name when this node came back; ask for the name again to use that one"));
+      local.objects().lose(said.name, HoldfastException.about(said.name, false, new ObjectGone("'" + said.name
+          + "' was ended, because the cluster had another object of that name when this node came back; ask for the "
+          + "name again to use that one")));
     }));
     link.answer(leadership.partition(), AskAge.class, (from, said) -> local.moves().ageOf(said.name)
         .map(madeWallMs -> new ObjectAge(madeWallMs, local.moves().typeOf(said.name))));

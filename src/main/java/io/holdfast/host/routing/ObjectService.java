@@ -44,7 +44,6 @@ import io.holdfast.object.instance.Recipes;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -247,7 +246,7 @@ public final class ObjectService {
         return createHere(name.get(), type, options, known, e);
       }
       known.completeOptions(wanted.own()); // no leader would take wrong options
-      return !OlderHost.isAbout(refusal, type) ? Future.failedFuture(e)
+      return !type.equals(refusal.about()) ? Future.failedFuture(e)
           : awaitLeadersClass(asked, type, name, options, classWaitEndMs);
     });
   }

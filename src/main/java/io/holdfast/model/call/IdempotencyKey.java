@@ -14,8 +14,6 @@ import org.jetbrains.annotations.ApiStatus;
 public record IdempotencyKey(String text) {
   /** The name of the field in the body of a call. */
   public static final String FIELD = "idempotency_key";
-  /** The field that is true in the greeting of a host that knows keys. An earlier host would ignore them. */
-  public static final String FEATURE = "idempotency_keys";
   public static final int LONGEST = 255;
 
   /**

@@ -19,7 +19,7 @@ public record ProxyConversion(JavaType type, boolean takesListener, Function<Obj
     implements Conversion {
   @Override
   public String expects() {
-    return takesListener ? "a listener (a function or object from a client of version 0.8 or later, or a queue)"
+    return takesListener ? "a listener (a function or object from a client, or a queue)"
         : "a proxy of a shared object";
   }
 
@@ -33,7 +33,7 @@ public record ProxyConversion(JavaType type, boolean takesListener, Function<Obj
     }
     throw new IllegalArgumentException(Conversion.not(value).getMessage() + (takesListener
         || !(value instanceof DictValue) ? "" : ", which is a copy. A host sends a reference only for a remote "
-            + "interface (docs/references.md), and only from version 0.8 on; declare one, or upgrade the host"));
+            + "interface (docs/references.md); declare one"));
   }
 
   @Override

@@ -20,7 +20,6 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.Stream;
@@ -128,7 +127,7 @@ final class PushedMailbox extends Mailbox {
   private boolean isGone(Throwable failure) {
     return (failure instanceof ObjectGone || failure instanceof NoSuchObject)
         && Stream.of(receiver.name(), ReferenceNames.rootOf(receiver.name()))
-            .anyMatch(name -> OlderHost.isAbout((HoldfastException) failure, name));
+            .anyMatch(name -> name.equals(((HoldfastException) failure).about()));
   }
 
   private void retry(HoldfastException refusal) {

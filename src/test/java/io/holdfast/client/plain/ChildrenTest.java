@@ -293,7 +293,7 @@ class ChildrenTest extends WithHost {
     String copied = share(new Numbers());
     assertThat(call(copied, "scan")).isEqualTo(Map.of("next", 0L));
     assertThatThrownBy(objects.blocking().<Table>remote(Table.class, copied)::scan)
-        .hasMessageContaining("which is a copy").hasMessageContaining("upgrade the host");
+        .hasMessageContaining("which is a copy").hasMessageContaining("declare one");
 
     await(vertx().deployVerticle(SharedVerticle.ofPlain("named", new Numbers()).remote(Cursor.class)));
     Cursor cursor = objects.blocking().<Table>remote(Table.class, "named").scan();

@@ -51,23 +51,6 @@ class DerivedProxiesTest extends WithHost {
   }
 
   @Test
-  void withTheSettingOfTheEarlierVersionAProxyEqualsOnlyItself() {
-    String name = share(new CashTill());
-    System.setProperty("holdfast.proxies", "0.7");
-    SharedObjects earlier;
-    try {
-      earlier = connect(port);
-    } finally {
-      System.clearProperty("holdfast.proxies");
-    }
-    Till till = earlier.existing(Till.class, name);
-
-    assertThat(new HashSet<>(List.of(till, till, earlier.existing(Till.class, name),
-        earlier.within(till, Duration.ofSeconds(1))))).hasSize(3);
-    await(earlier.close());
-  }
-
-  @Test
   void closeSendsTheCallsThatWaitForTheProxiesThatTheyPass() {
     String name = share(new CashTill());
     SharedObjects leaving = connect(port);

@@ -411,13 +411,13 @@ class ListenersTest extends WithHost {
   @Test
   void wrongListenersAndObjectsAreRefusedWithTheirRemedy() {
     assertThat(failureOf(client.call(name, "add_listener", "text"))).isInstanceOf(BadArguments.class)
-        .hasMessageContaining("version 0.8 or later");
+        .hasMessageContaining("a function or object from a client");
     assertThat(failureOf(client.call(name, "add_listener", new RefValue("another.1", "$function", 0))))
         .isInstanceOf(BadArguments.class);
     assertThat(failureOf(client.call(name, "$events", 7))).isInstanceOf(BadArguments.class);
     await(objects.counter("no-class").get());
     assertThat(failureOf(client.existing(Feed.class, "no-class").addListener(heard::add)))
-        .isInstanceOf(NoSuchOperation.class).hasMessageContaining("upgrade the host");
+        .isInstanceOf(NoSuchOperation.class).hasMessageContaining("SharedVerticle");
     assertThat(await(feed.count())).isZero();
   }
 

@@ -307,21 +307,14 @@ class OwnExceptionsTest extends WithHost {
   }
 
   @Test
-  void theSettingOfAnEarlierVersionReplacesACancellationAndACopyThatCannotBeLogged() {
+  void aCancellationAndACopyThatCannotBeLoggedKeepTheirClasses() {
     String cancels = share(FailingGateway.with(new CancellationException("no")));
     List<Gateway> gateways = Stream.of(cancels, share(FailingGateway.with(new Unloggable())))
         .<Gateway>map(name -> objects.blocking().existing(Gateway.class, name)).toList();
-    Supplier<List<Class<?>>> thrown = () -> gateways.stream()
-        .<Class<?>>map(gateway -> catchThrowable(gateway::open).getClass()).toList();
-    assertThat(thrown.get()).containsExactly(CancellationException.class, Unloggable.class);
-    System.setProperty("holdfast.proxies", "0.7");
-    try {
-      assertThat(thrown.get()).containsExactly(IllegalStateException.class, IllegalStateException.class);
-      assertThatThrownBy(objects.blocking().existing(Errand.class, cancels)::open)
-          .isInstanceOf(CancellationException.class);
-    } finally {
-      System.clearProperty("holdfast.proxies");
-    }
+    assertThat(gateways.stream().<Class<?>>map(gateway -> catchThrowable(gateway::open).getClass()))
+        .containsExactly(CancellationException.class, Unloggable.class);
+    assertThatThrownBy(objects.blocking().existing(Errand.class, cancels)::open)
+        .isInstanceOf(CancellationException.class);
   }
 
   @Test
