@@ -18,8 +18,8 @@ before(async () => {
     const answer = answers[body.op];
     const result = typeof answer === 'function' ? answer(body) : answer ?? null;
     if (result instanceof HoldfastError) {
-      const { code, message, type } = result;
-      connection.say({ type: 'err', address: frame.replyAddress, message, error: { code, message, type } });
+      const { code, message, type, late } = result;
+      connection.say({ type: 'err', address: frame.replyAddress, message, error: { code, message, type, late } });
     } else {
       connection.answer(frame, { result });
     }

@@ -17,7 +17,7 @@ def _interrupt() -> NoReturn:
 
 
 def schemas_from(host: Any, kind: Any) -> OtherSchemas:
-    """They are empty if the host does not answer, or the user may not see them. The reader then declines what needs them."""
+    """Empty if the host does not answer, or the user may not see them. The reader then declines what needs them."""
     @functools.lru_cache(maxsize=None)
     def fetch() -> Any:
         try:

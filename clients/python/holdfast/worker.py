@@ -152,7 +152,7 @@ class Worker:
             pauses += 1
 
     def decline(self, taker: Taker, task: dict, lacks: Lacks) -> None:
-        """Gives back a call that has not begun. A host before version 0.3 fails it with the error."""
+        """Gives back a call that has not begun."""
         cause = lacks.__cause__
         error = raised(cause, pool.ExceptionWithTraceback(cause, cause.__traceback__))
         if not self.declines:

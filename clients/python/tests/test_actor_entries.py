@@ -195,12 +195,6 @@ class WorkerTest(unittest.TestCase):
         lane = worker.Lane(mock.Mock(), link, self.fail)
         return running._answer(lane, {"id": 1, "turn": turn}).answer
 
-    def test_a_host_that_would_ignore_changes_gets_none(self) -> None:
-        self.assertEqual({"result": 0, "effects": None}, self.answer(lambda a: len(a.other)))
-        error = self.answer(lambda a: a.other.update({1: 1}))["error"]
-        self.assertEqual("holdfast.Unavailable", error["type"])
-        self.assertIn("upgrade the hosts", error["message"])
-
     def test_a_failed_read_counts_although_the_method_catches_it(self) -> None:
         def careless(shelf: Shelf) -> None:
             try:
@@ -210,5 +204,5 @@ class WorkerTest(unittest.TestCase):
 
         stored = {"other": {"size": 1, "version": 1, "text_keys": False}}
         for read in (lambda *_: {"code": "Timeout", "message": "late"}, mock.Mock(side_effect=holdfast.Cancelled("x"))):
-            self.assertEqual("holdfast.Unavailable", self.answer(careless, read, entries=stored)["error"]["type"])
+            self.assertEqual("Unavailable", self.answer(careless, read, entries=stored)["verdict"]["code"])
         self.assertRaises(EOFError, self.answer, careless, mock.Mock(side_effect=EOFError), entries=stored)

@@ -121,19 +121,19 @@ class LaneTest(unittest.TestCase):
     def test_a_refused_message_fails_only_its_call(self) -> None:
         steps.update({"1": lambda a: a.send("a").put(1), "2": lambda a: a.send("forbidden").put(1)})
         self.work(pool := in_batch("quick", "quick", "quick"))
-        self.assertEqual(([(0, ["a"])], [{1: None}, {2: "holdfast.Denied"}, {3: None}]), (pool.sends, pool.takes))
+        self.assertEqual(([(0, ["a"])], [{1: None}, {2: "Denied"}, {3: None}]), (pool.sends, pool.takes))
 
     def test_a_refused_answer_fails_only_its_call(self) -> None:
         steps["1"] = lambda _: "too large"
         self.assertRaises(holdfast.TooLarge, self.work, pool := in_batch("quick", "quick"))
         self.assertEqual([{1: "RemoteError"}, {2: None}], pool.takes)
 
-    def test_a_host_of_0_4_gets_each_call_by_itself(self) -> None:
+    def test_a_turn_that_takes_no_batches_is_answered_by_itself(self) -> None:
         steps["1"] = lambda a: a.send("a").put(1)
         self.work(pool := Pool([turn_of(1), turn_of(2)]))
         self.assertEqual(([(1, ["a"])], [{2: UNSTARTED}, {1: None}]), (pool.sends, pool.takes))
 
-    def test_a_turn_from_a_host_of_0_4_does_not_mix_up_the_messages_of_its_batch(self) -> None:
+    def test_a_turn_that_takes_no_batches_does_not_mix_up_the_messages_of_its_batch(self) -> None:
         steps.update({"1": lambda a: a.send("a").put(1), "2": lambda a: a.send("b").put(1)})
         self.work(pool := Pool([turn_of(1, takes_batches=True), turn_of(2, takes_batches=True), turn_of(3)]))
         self.assertEqual([(0, ["a", "b"])], pool.sends)

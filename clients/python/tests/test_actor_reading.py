@@ -256,8 +256,6 @@ class SchemaTest(DeployingCase):
             "price": {"type": "string", "format": "decimal", "x-formerly": ["cost"]},
             "day": {"type": "string", "format": "date"},
             "parts": {"type": "array", "items": line, "default": []}}}}, rules["schema"]["$defs"])
-        self.assertEqual({"line": {"price": "text", "day": "text", "parts": {"*": None}}, "pinned": None},
-                         rules["state"]["components"])
 
     def test_it_has_no_default_that_may_be_secret_or_differ_between_workers(self) -> None:
         fixed = ["str = 'en'", "int = 60 * 60", "Decimal = Decimal('0.19')", "date = date(1999, 1, 2)",

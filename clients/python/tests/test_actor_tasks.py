@@ -175,17 +175,6 @@ class HostedTasksTest(BuyerCase):
             self.assertEqual(1, results.get(timeout=LATEST_S))
             self.assertTrue(os.path.exists(command.directory / self.key))
 
-    def test_a_host_that_would_ignore_them_gets_no_request(self) -> None:
-        for step in lambda a: a.request(Buyer, 2, then=a.got).twice(1), lambda a: a.task(dream)():
-            steps.put(step)
-            turn = {"type": "buyer", "key": "1", "method": "run", "version": 0, "state": {}, "reminders": {},
-                    "now_ms": 0}
-            with self.worker._link() as link:
-                lane = worker.Lane(self.worker._crew, link, self.fail)
-                answer = self.worker._answer(lane, {"id": 1, "turn": turn, "args": [], "named": {}}).answer
-            self.assertEqual(({"error", "verdict"}, "holdfast.Unavailable"), (set(answer), answer["error"]["type"]))
-            self.assertIn("upgrade the hosts", answer["error"]["message"])
-
     def test_a_task_has_log_fields_and_must_be_defined_before_its_worker(self) -> None:
         @holdfast.task
         def logged() -> Any:

@@ -3,11 +3,9 @@ import asyncio
 import queue
 import unittest
 from concurrent.futures import ThreadPoolExecutor
-from unittest import mock
 
 import holdfast
 import holdfast.aio
-from holdfast.actors.worker import links
 
 from .deployments import DeployingCase
 from .host import starts_hosts
@@ -92,7 +90,7 @@ class KeysTest(unittest.TestCase):
 
 @starts_hosts
 class VerdictsTest(DeployingCase):
-    def test_each_form_of_an_answer_is_enough_and_a_verdict_outranks_the_text(self):
+    def test_the_verdict_says_what_an_error_means_and_its_text_does_not(self):
         module = self.load("""
             runs = []
 
@@ -109,19 +107,14 @@ class VerdictsTest(DeployingCase):
                     runs.append(1)
                     raise TypeError("the printer is off. It did not run")
             """)
-        both = links.with_verdict
-        forms = {"text": lambda error, **verdict: dict(both(error, **verdict), verdict=None),
-                 "verdict": lambda error, **verdict: {"error": error, "verdict": verdict}}
         with holdfast.Manager() as m:
             ends = m.named("ends").Queue()
-            for name, form in forms.items():
-                with self.subTest(name), mock.patch.object(links, "with_verdict", form):
-                    till = m.actor(module.Till, name)
-                    self.assertRaises(TypeError, holdfast.idempotent(till, "k").pay, "five")
-                    self.assertEqual(5, holdfast.idempotent(till, "k").pay(5))
-                    self.assertRaises(holdfast.Denied, till.deny)
-                    till.start()
-                    self.assertRegex(ends.get(timeout=LATEST_S), "^(?!.*final:).*declined")
+            till = m.actor(module.Till, 1)
+            self.assertRaises(TypeError, holdfast.idempotent(till, "k").pay, "five")
+            self.assertEqual(5, holdfast.idempotent(till, "k").pay(5))
+            self.assertRaises(holdfast.Denied, till.deny)
+            till.start()
+            self.assertIn("declined", ends.get(timeout=LATEST_S))
             for _ in range(2):
                 self.assertRaisesRegex(TypeError, "printer", holdfast.idempotent(till, "f").fail)
             self.assertEqual([1], module.runs)

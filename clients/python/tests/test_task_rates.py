@@ -227,19 +227,3 @@ class WorkerRatesTest(DeployingCase):
             self.assertTrue(until(lambda: not m.host.overview()["actors"][0]["tasks"][0]["running"]))
             self.assertEqual([], starts)
             m.host.set_paused("deployed.mail", False)
-
-    def test_the_operator_hears_of_a_host_that_drops_the_rate(self) -> None:
-        module, call = self.load(MAILER % "rate=20"), BridgeLink.call
-        module.provider = Provider(time.monotonic, 20)
-
-        def as_older_host(link: BridgeLink, op: str, *args: Any) -> Any:
-            if op == "offer_actor":
-                args[2]["rules"].pop("task_rates", None)
-            return call(link, op, *args)
-
-        with mock.patch.object(BridgeLink, "call", as_older_host), holdfast.Manager() as m:
-            m.named("ends").Queue()
-            with self.assertLogs("holdfast") as log:
-                m.actor(module.Mailer, 1).post(2)
-                self.ends_of(m, 2)
-            self.assertEqual(1, sum("ignores the rate of the task mail" in line for line in log.output))

@@ -4,11 +4,13 @@ import os
 import subprocess
 import sys
 import unittest
+from multiprocessing import connection, managers
 from typing import Any
 
 import holdfast
 from holdfast import aio, versions
 
+from .host import starts_hosts
 from .scripted_host import KEY, ScriptedHost
 
 
@@ -53,3 +55,12 @@ class VersionsTest(unittest.TestCase):
                                    text=True)
             self.assertEqual(1, ended.returncode)
             self.assertRegex(ended.stderr, name + " was removed.*docs/upgrading.md")
+
+    @starts_hosts
+    def test_the_python_listener_refuses_an_early_worker_of_actors(self) -> None:
+        with holdfast.Manager() as m:
+            name, _, port = m._host.python.rpartition(":")
+            with connection.Client((name, int(port)), authkey=m._host.key) as early:
+                managers.dispatch(early, None, "accept_connection", ("early",))
+                early.send(("workers", "offer_actor", ("till", "w", {"doc": "", "methods": {}}), {}))
+                self.assertIn("upgrade it to Holdfast 0.9 or later", str(early.recv()))

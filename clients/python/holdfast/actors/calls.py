@@ -39,7 +39,7 @@ class Mismatch(Exception):
     """The arguments of a call do not fit this version of the class. The method has not begun."""
 
     def __init__(self, why: str, cure: str = "") -> None:
-        super().__init__("%s. It did not run; %s" % (why, cure) if cure else why)  # hosts of 0.5 look for these words
+        super().__init__("%s. It did not run; %s" % (why, cure) if cure else why)
         self.why = why
 
 

@@ -16,7 +16,7 @@ from .data.pickles import members_of_error
 from .data.rules import rules_of
 from .data.values import COLLECTIONS, PLAIN
 
-# Among the attributes of a reply: the module and the name of the class. Earlier workers skip it, as every error has it.
+# Among the attributes of a reply: the module and the name of the class.
 ORIGIN = "__class__"
 _PUBLIC = ("DoNotRetry", "RetryAfter", "Throttled")
 _HEAVIEST_ATTRIBUTES, _DEEPEST_ATTRIBUTE = 4_096, 8  # the limits of a host

@@ -5,7 +5,7 @@ import enum
 import importlib
 import marshal
 import re
-from typing import Any, Dict, Iterable, List, Optional, Tuple
+from typing import Any, Dict, Iterable, List
 
 from . import is_marked_internal
 from .calls import Method, new_method
@@ -22,7 +22,6 @@ from .tasks import Task
 
 MOST_BYTES, DEEPEST = 256 << 10, 32  # the limits of a host
 _MOST_DEFINITIONS = 2_000  # a generic class can expand without end
-_DEEPEST_OUTLINE = 8
 
 
 def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
@@ -186,22 +185,3 @@ def _default(field: Field, owner: Record) -> Schema:
         return {"default": Writer().write(value, field.hint)}
     except Exception:  # a default may be any object, such as a sentinel
         return {}
-
-
-def outline_of(schema: Schema, node: Optional[Schema] = None, around: Tuple[Any, ...] = ()) -> Any:
-    """What hosts of version 0.4 take in place of the schema of a state."""
-    node = schema["state"] if node is None else node
-    members = [each for each in node.get("anyOf", ()) if each != {"type": "null"}]
-    if len(members) == 1 or members and "enum" in members[0]:
-        return outline_of(schema, members[0], around)
-    if "enum" in node:
-        return [[name, each] for name, each in zip(node["x-names"], node["enum"]) if type(each) in PLAIN] or None
-    if node.get("type") == "string" and node.get("format") != "bytes":
-        return "text"
-    reference = node.get("$ref", "")
-    if len(around) >= _DEEPEST_OUTLINE or reference and reference in around:
-        return None
-    node, around = schema["$defs"][reference.rpartition("/")[2]] if reference else node, (*around, reference)
-    item = node.get("items", node.get("additionalProperties"))
-    parts = node.get("properties") if item is None else {"*": item}
-    return parts and {name: outline_of(schema, each, around) for name, each in parts.items()}

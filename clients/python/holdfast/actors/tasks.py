@@ -12,7 +12,7 @@ from typing import (TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, List,
                     TypeVar, cast, overload)
 
 from ..actor_names import actor_at, defined_tasks
-from ..errors import TooLarge, Unavailable
+from ..errors import TooLarge
 from ..times import Span, in_ms, interval_ms
 from ..values import encoded
 from .calls import ARGS, Method, method_of
@@ -162,8 +162,6 @@ class TaskContext:
         if getattr(kind, "_type", None) != self._turn["type"]:
             raise TypeError("this task reports to '%s', which is no %r; pass the class of the actor that has made the "
                             "task" % (self.attempt.actor, kind))
-        if self._turn["task"].get("token") is None:
-            raise Unavailable("reports need a later version of Holdfast than the host has; upgrade the hosts")
         return cast(A, _Reporter(kind, self._channel))
 
 

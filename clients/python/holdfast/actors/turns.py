@@ -30,7 +30,7 @@ from .late import Remains
 from .own_errors import error_in as error_in
 from .own_errors import error_of_question as error_of_question
 from .paths import check_indexes
-from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
+from .schemas import DEEPEST, MOST_BYTES, is_within_limits, schema_of
 from .tasks import Task
 from .unawaited import Unawaited, require_awaited
 from .unchanged import check_unchanged, require_kept, unchanged_parts
@@ -87,8 +87,7 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
                       "internal": [name for name in operations if name not in methods],
                       "tasks": {name: each.at_once for name, each in by_any_name(tasks).items()},
                       "changes_to": kind._holdfast_changes_to,
-                      "state": {"version": kind._version, "components": outline_of(schema)},
-                      **({"schema": schema} if is_sent else {})}}
+                      **({"schema": schema} if is_sent else {"state": {"version": kind._version, "components": None}})}}
 
 
 def by_any_name(tasks: Iterable[Task[Any, Any]]) -> Dict[str, Task[Any, Any]]:

@@ -33,7 +33,7 @@ from .failure_log import FailureLog
 from .host_reads import HostReads
 from .known_schemas import KnownSchemas
 from .lanes import Answer, Done, Lane, Watchdog
-from .links import ENDING, REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, is_of_ending, worker
+from .links import ENDING, REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, is_of_ending, unreadable, worker
 from .task_runner import TaskRunner
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
@@ -221,9 +221,6 @@ class ActorWorker:
             finally:
                 reads.end()
             effects = outcome.effects
-            if effects and "entries" in effects and turn.get("entries") is None and turn["method"] != migration.MIGRATE:
-                raise Unavailable("%s.%s had no effect: entries need a later version of Holdfast than the host has; "
-                                  "upgrade the hosts" % (turn["type"], turn["method"]))  # which would ignore them
             if effects and "plans" in effects:
                 self._require_plans_run(turn, effects["plans"])
             answer = link.result(outcome.result)
@@ -237,9 +234,9 @@ class ActorWorker:
         except actor_turns.Unfit as unfit:
             answer = declined(str(unfit), unfit.what)
         except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
-            answer = declined("code that can read these arguments (%s)" % mismatch.why)
+            answer = unreadable(mismatch.why)
             if not turn.get("waits_for_code"):
-                answer.update(failed(link, TypeError(str(mismatch)), unfit="call"))
+                answer.update(failed(link, TypeError(str(mismatch)), **answer["verdict"]))
         except BaseException as error:  # sys.exit() too: the caller has to know
             answer = declined(ENDING) if is_of_ending(error) else self._failure(link, turn, reads, error)
         if reads.troubles:
@@ -267,10 +264,6 @@ class ActorWorker:
         return warnings
 
     def _require_plans_run(self, turn: Dict[str, Any], plans: List[Dict[str, Any]]) -> None:
-        """An earlier host would take a request for a message, and drop a task."""
-        if not turn.get("takes_plans"):
-            raise Unavailable("%s.%s had no effect: requests and tasks need a later version of Holdfast than the host "
-                              "has; upgrade the hosts" % (turn["type"], turn["method"]))
         for name in {each["task"]["function"] for each in plans if "task" in each} - self.tasks.keys():
             raise RuntimeError("%s.%s had no effect: the task '%s' was defined after the worker had begun; define or "
                                "import it before, at the top of a module" % (turn["type"], turn["method"], name))

@@ -36,7 +36,7 @@ class Pace:
         self._reads_s = 0.0  # for how long a turn waits for entries, as a moving average
 
     def is_quick(self, turn: Dict[str, Any]) -> bool:
-        """Never with a host of version 0.4, which would give out a call that may kill workers in a batch."""
+        """Only if the host allows batches for this turn."""
         return "takes_batches" in turn and self._credits.get((turn["type"], turn["method"]), 0) > 0
 
     def has_full_credit(self, turn: Dict[str, Any]) -> bool:

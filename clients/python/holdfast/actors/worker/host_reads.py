@@ -1,9 +1,8 @@
 """What a method reads from the host while it runs: the answers of other objects, and its actor's entries."""
-import contextlib
 import threading
 from typing import Any, Dict, List, Optional
 
-from ...errors import Denied, NoSuchObject, Unavailable
+from ...errors import Unavailable
 from .. import Message
 from ..own_errors import error_of_question
 from .lanes import Lane
@@ -56,12 +55,7 @@ class HostReads:
 
     def describe(self, name: str) -> Any:
         """For the worker itself, after the method."""
-        with contextlib.suppress(Denied):
-            reply = self._reply_to(Message(name, "$describe", []))  # never a method of the object's class
-            if reply["code"] in (None, "", NoSuchObject.__name__):
-                return reply
-        reply = self._reply_to(Message(name, "describe", []))  # hosts before 0.7 know only this name
-        return reply if isinstance(reply.get("result"), dict) else dict(reply, result=None)
+        return self._reply_to(Message(name, "$describe", []))  # never a method of the object's class
 
     def _reply_to(self, question: Message, needs_lane: bool = False) -> Any:
         return self._lane.ask(self._task["id"], question._asdict(), needs_lane, self.troubles.append)

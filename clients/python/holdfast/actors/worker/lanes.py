@@ -201,7 +201,7 @@ class Lane:
         """The answers, once the host has the messages of them all."""
         senders = [task_id for task_id, each in done.items() if each.messages]
         if senders:
-            are_of_batch = len(senders) > 1 or "takes_batches" in self._turn  # that turn may come from an older host
+            are_of_batch = len(senders) > 1 or "takes_batches" in self._turn  # that turn may allow none
             try:
                 self.link.call("actor_sends", self.crew.id, OF_NEXT_ANSWERS if are_of_batch else senders[0],
                                [message for task_id in senders for message in done[task_id].messages])

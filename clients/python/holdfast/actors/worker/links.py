@@ -60,15 +60,16 @@ def failed(link: Link, error: BaseException, keeps_code: bool = True, **verdict:
 
 
 def with_verdict(error: Dict[str, Any], **verdict: Any) -> Dict[str, Any]:
-    """Hosts up to version 0.5 drop the verdict, and read the same from the beginning of the error's type."""
-    retry = "final:" if verdict.get("is_final") else "after:%(pause_ms)d:" % verdict if verdict.get("pause_ms") else ""
-    return {"error": dict(error, type=retry + "holdfast." * ("code" in verdict) + error["type"]),
-            "verdict": dict(verdict, type=error["type"])}
+    return {"error": error, "verdict": verdict}
 
 
 def declined(lacks: str, unfit: str = "call") -> Dict[str, Any]:
-    """Hosts up to version 0.5 blame the actor, unless what a method lacks begins with "code that can read"."""
     return {"lacks": lacks, "verdict": {"unfit": unfit}}
+
+
+def unreadable(why: str) -> Dict[str, Any]:
+    """Declines a call because of its arguments. A host that lacks the field finds the reason in these very words."""
+    return {"lacks": "code that can read these arguments (%s)" % why, "verdict": {"unfit": "call", "unreadable": why}}
 
 
 def is_of_ending(error: BaseException) -> bool:

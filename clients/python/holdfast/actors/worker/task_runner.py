@@ -13,7 +13,7 @@ from ..calls import Mismatch
 from ..data.reading import Reader
 from ..data.rules import rules_of
 from .failure_log import FailureLog
-from .links import ENDING, REFUSALS, Link, declined, failed, is_of_ending, with_verdict, worker
+from .links import ENDING, REFUSALS, Link, declined, failed, is_of_ending, unreadable, with_verdict, worker
 from ..tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
                     result_sent, throttled_ms)
 from ..turns import by_any_name
@@ -105,9 +105,7 @@ class TaskRunner:
             args, named = task.method.received(*link.arguments(given), reader, attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
             why = unfit.why if isinstance(unfit, Mismatch) else repr(unfit)
-            return self._end(attempt, declined("code that can read these arguments (%s)" % why))
-        if task._rate.is_declared():
-            _warn_unless_paced(attempt)
+            return self._end(attempt, unreadable(why))
         call = functools.partial(task.function, *args, **named)
         try:
             if inspect.iscoroutinefunction(task.function):
@@ -150,13 +148,11 @@ class TaskRunner:
     def _raised(self, attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
         if is_of_ending(error):
             return declined(ENDING)
-        if held_ms := throttled_ms(error):
-            _warn_unless_paced(attempt)
-        elif not attempt.is_stopped:
+        held_ms = throttled_ms(error)
+        if not held_ms and not attempt.is_stopped:
             self._failures.raised(attempt.turn, error)
-        takes_pause = attempt.turn["task"].get("token") is not None  # else a 0.4 host
         return failed(attempt.link, deciding(error), is_final=is_final(error), throttled=bool(held_ms) or None,
-                      pause_ms=(held_ms or named_pause_ms(error)) if takes_pause else None)
+                      pause_ms=held_ms or named_pause_ms(error))
 
     def _stop(self, attempt: _Attempt) -> None:
         with self._lock:
@@ -206,14 +202,6 @@ class TaskRunner:
                 final = with_verdict(dict(why, type="TypeError"), is_final=True)
                 link.call("take", worker_id, [dict(final, id=attempt.id)], 0, 0)
             self._open.pop(attempt.id, None)
-
-
-def _warn_unless_paced(attempt: _Attempt) -> None:
-    """In the log, and with the next answer of a method also in `holdfast top`."""
-    if not attempt.turn["task"].get("paced"):
-        rules_of(attempt.kind).advise(
-            "a host before version 0.7 ignores the rate of the task %s, and counts Throttled as a failed attempt. "
-            "Upgrade all hosts, and then restart the workers" % attempt.task.name)
 
 
 def _goes_back(attempt: Dict[str, Any], returned: Deque[Tuple[str, int]]) -> bool:

@@ -193,7 +193,7 @@ class HouseRulesTest {
             "KitInstance");
   }
 
-  /** The exceptions read what older versions or other libraries say, or which object an error is about. */
+  /** The exceptions read what other libraries say. */
   @Test
   void noCodeReadsMeaningFromTheTextOfAnError() throws IOException {
     Predicate<String> reads = Pattern.compile("(getMessage|lacks|(error|failed|failure|raised)\\.type)\\(\\)\\)?"
@@ -203,8 +203,8 @@ class HouseRulesTest {
         + "|str\\((error|unfit|mismatch)\\)\\.(partition|startswith|endswith)").asPredicate();
     assertThat(linesThat(PRODUCT, hasAny("essage", "str(", "lacks", ".type()").and(reads)))
         .as("give the error a field, as ActorVerdict does")
-        .allMatch(place -> place.matches(".*/(OlderAnswers" // the adapter
-            + "|S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
+        .allMatch(place -> place.matches(".*/("
+            + "S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
             + "|ExceptionCopy|OwnExceptions" // they compare a copy with its original, and keep odd names out of logs
             // CPython's RemoteError is only a text, so the error's code is in it:
             + "|workers/calls|holdfast/worker)\\.\\w+:\\d+"));

@@ -1,6 +1,7 @@
 package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.model.Arguments;
 import io.holdfast.pickle.MalformedPickle;
 import io.holdfast.pickle.PickleWriter;
@@ -10,6 +11,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.OldestRelease;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +42,7 @@ final class WorkerAdapters {
   static Adapter pool() {
     return Adapter.of("workers", Adapter.AUTO_PROXY)
         .unchecked("attach", "attach")
-        .unchecked("offer_actor", "offer_actor")
+        .method("workers.offer_actor(type, worker, described)", WorkerAdapters::offerActor)
         .unchecked("actor_sends", "actor_sends")
         .unchecked("actor_asks", "actor_asks")
         .unchecked("actor_entries", "actor_entries")
@@ -54,6 +56,19 @@ final class WorkerAdapters {
         .unchecked("invoke", "invoke")
         .method("workers.take(worker, done=(), most=1, wait=None, thread=None)", WorkerAdapters::take)
         .opaque("holdfast.pool").build();
+  }
+
+  /**
+   * CPython's handshake has no version, so this is where an early worker gives itself away. Its errors would lose their
+   * meaning, because they have no verdict.
+   */
+  private static Future<Reply> offerActor(Invocation call) {
+    Value described = call.argument(2);
+    if (described instanceof DictValue offer && offer.get("rejoins") == null) {
+      throw new Denied("this worker is too old for the host: upgrade it to Holdfast " + OldestRelease.NAME
+          + " or later. If you wrote it yourself, add \"rejoins\" to its offer");
+    }
+    return call.reply("offer_actor", call.argument(0), call.argument(1), described);
   }
 
   private static Future<Reply> task(Invocation call, String operation) {

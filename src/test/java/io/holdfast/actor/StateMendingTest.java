@@ -133,7 +133,8 @@ class StateMendingTest {
     sales.classes.remove(sales);
     sales.classes.offered((DictValue) ValueJson.fromText("""
         {"sale": {"doc": "", "methods": {"pay": {"doc": "", "reads": false}}, "rules": {"handles_refusals": false,
-          "state": {"version": 1, "components": {"stage": [["PAID", 2]]}}}}}"""), 1, WorkerClass::new, (type, why) -> {
+          "schema": {"version": 1, "state": {"type": "object", "properties": {
+            "stage": {"enum": [2], "x-names": ["PAID"]}}}}}}}"""), 1, WorkerClass::new, (type, why) -> {
             throw new AssertionError(why);
           });
     sales.host.stub(SharedPool.WORKERS, call -> {

@@ -100,7 +100,7 @@ public final class ActorMigration {
   public static long versionToStore(String type, long to, List<ClassVersion> running) {
     long latest = running.stream().mapToLong(ClassVersion::version).max().orElseThrow();
     if (latest == 0) {
-      throw new BadArguments("the workers of " + type + " are too old to migrate; upgrade their Holdfast");
+      throw new BadArguments("the workers of " + type + " cannot migrate; let them answer $version and $migrate");
     } else if (to > latest) {
       throw new BadArguments("the class of " + type + " has version " + latest + ", so it cannot store version " + to
           + "; deploy that version first");

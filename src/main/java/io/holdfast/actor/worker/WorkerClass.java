@@ -134,7 +134,7 @@ public final class WorkerClass implements ActorClass {
     router.accept(question);
     return question.answer().map(WorkerTurn::outcomeIn).compose(outcome -> {
       if (outcome.lacks().isPresent()) {
-        return Future.succeededFuture(OlderAnswers.verdictOf(outcome).declines(ActorVerdict.TYPE) ? null : known);
+        return Future.succeededFuture(WorkerTurn.verdictOfDecline(outcome).declines(ActorVerdict.TYPE) ? null : known);
       }
       ClassVersion later = JavaValues.toJava((Value) outcome.result(), ClassVersion.class);
       return later.version() > known.version() ? above(later, router, deadlineMs) : Future.succeededFuture(known);
@@ -150,9 +150,9 @@ public final class WorkerClass implements ActorClass {
         null);
     router.accept(question);
     return question.answer().map(WorkerTurn::outcomeIn).map(outcome -> {
-      if (outcome.lacks().isPresent()) { // a worker of version 0.5 declines the actor, because it lacks the method
-        return !OlderAnswers.verdictOf(outcome).declines(ActorVerdict.ACTOR) ? null : Collections.nCopies(
-            batch.values().size(), ConvertedValue.failed("the workers need a later version of Holdfast for that"));
+      if (outcome.lacks().isPresent()) { // a worker that lacks the method declines the actor
+        return !WorkerTurn.verdictOfDecline(outcome).declines(ActorVerdict.ACTOR) ? null : Collections.nCopies(
+            batch.values().size(), ConvertedValue.failed("the workers lack " + CONVERT + "; read the stored version"));
       }
       List<ConvertedValue> all = List.of(JavaValues.toJava((Value) outcome.result(), ConvertedValue[].class));
       if (all.size() != batch.values().size() || all.stream().anyMatch(each -> each.error().isEmpty()
@@ -192,13 +192,13 @@ public final class WorkerClass implements ActorClass {
 
     @Override
     public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
-      boolean onlyState = version == 0 && given.entries().isEmpty(); // which workers of version 0.4 can check, too
+      boolean onlyState = version == 0 && given.entries().isEmpty(); // which a worker without migrations can check
       return ask(onlyState ? StateCalls.MEND : StateCalls.MIGRATE, given.state(), onlyState ? Arguments.positional()
           : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
           home.classes().storedVersion(home.actorClass().name()), deadlineMs).map(said -> checked(said, given));
     }
 
-    /** A worker of version 0.5 ignores the third argument, and returns no result. */
+    /** A worker may ignore the third argument, and then returns no result. */
     @Override
     public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
       return ask(StateCalls.MIGRATE, given.state(), Arguments.positional(Value.of(version),
@@ -210,8 +210,8 @@ public final class WorkerClass implements ActorClass {
                 && trials.items().size() == 1 + given.entries().values().stream().mapToInt(List::size).sum()) {
               return trials.items().stream().map(each -> JavaValues.toJava(each, Trial.class)).toList();
             }
-            throw new BadArguments("a worker of " + home.actorClass().name() + " is too old to try a migration; "
-                + "upgrade its Holdfast");
+            throw new BadArguments("a worker of " + home.actorClass().name() + " cannot try a migration; migrate "
+                + "without a trial, or let it answer the third argument of " + StateCalls.MIGRATE);
           });
     }
 

@@ -129,7 +129,7 @@ final class WorkerTasks extends TaskCode {
     }
     int losses = why instanceof Unknown ? run.countLoss() : 0;
     if (why instanceof Failed raised) {
-      raised(run, raised, OlderAnswers.verdictOf(raised));
+      raised(run, raised, ActorVerdict.NONE);
     } else if (why instanceof TooLarge) {
       run.threw(why, false);
     } else if (losses >= FIRST_COUNTED_LOSS) {

@@ -353,6 +353,11 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     readAhead.learn(activation.operation().name(), withoutNames(), entries, key);
   }
 
+  /** A worker that gives no verdict declines the whole actor. */
+  static ActorVerdict verdictOfDecline(ActorOutcome<?> declined) {
+    return declined.verdict().orElse(ActorVerdict.declining(ActorVerdict.ACTOR));
+  }
+
   /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
   static HoldfastException errorOf(Failed raised, ActorVerdict verdict) {
     return Arrays.stream(ErrorCode.values()).filter(code -> verdict.code().equals(Optional.of(code.label())))
@@ -383,8 +388,10 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private void failed(HoldfastException why) {
     long leftMs = call.deadlineMs() == Call.NO_DEADLINE ? Long.MAX_VALUE : call.deadlineMs() - home.clock().nowMs();
-    if (why instanceof Failed raised) {
-      raised(raised, OlderAnswers.verdictOf(raised));
+    if (why instanceof Failed raised && raised.type().equals(ActorTurn.METHOD_TOO_LONG)) {
+      result.tryFail(new Timeout(raised.getMessage()));
+    } else if (why instanceof Failed raised) {
+      raised(raised, ActorVerdict.NONE);
     } else if (why instanceof Timeout || leftMs <= 0) {
       giveUp(tooLate());
     } else if (why instanceof TooLarge || why instanceof BadArguments) {
@@ -405,8 +412,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         return;
       }
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
-      home.stateIsUnfit(unfit == null || OlderAnswers.verdictOf(outcome).declines(ActorVerdict.CALL) ? null : unfit);
-      Optional<String> unreadable = OlderAnswers.whyUnreadable(outcome);
+      home.stateIsUnfit(unfit == null || verdictOfDecline(outcome).declines(ActorVerdict.CALL) ? null : unfit);
+      Optional<String> unreadable = outcome.lacks().flatMap(any -> verdictOfDecline(outcome).unreadable());
       if (unreadable.isPresent() && activation.isContinuation()) {
         home.run(() -> result.tryFail(UnreadableResults.declined(home, activation, unreadable.get())));
         return;
@@ -464,7 +471,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     }
   }
 
-  /** A worker of version 0.3 cannot decline entries that its class lacks, and could delete them unseen. */
+  /** A worker that knows no entries cannot decline them, and could delete them unseen. */
   private List<NewEntries> changedEntries(ActorEffects wanted) {
     for (EntriesCounted stored : home.data().entries().values()) {
       if (wanted.entries().isEmpty() && stored.version() >= wanted.version()) {

@@ -40,7 +40,7 @@ public record ActorReply(Value result, String code, String type, String message,
         error instanceof Failed failed ? attributesOf(failed) : Optional.empty());
   }
 
-  /** Workers up to version 0.6 send the attributes only inside the pickle. */
+  /** A worker may send the attributes only inside the pickle. */
   private static Optional<DictValue> attributesOf(Failed error) {
     PythonInstance raised = error.instance() instanceof Value value ? PythonInstance.of(value) : null;
     Map<Value, Value> all = new LinkedHashMap<>();

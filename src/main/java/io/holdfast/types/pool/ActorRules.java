@@ -9,7 +9,6 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.Weight;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,23 +18,23 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What hosts have to know of a class of actors in workers, besides its methods. It travels beside the components of a
- * {@link HostedClass}, which is part of a fact and so cannot get more. Hosts of version 0.3 ignore it.
+ * {@link HostedClass}, which is part of a fact and so cannot get more.
  *
  * @param handlesRefusals whether it has a {@code refused} of its own
  * @param timeLimitMs how long a worker may run a method; empty for no limit
  * @param internal the methods that only actors can call. The {@link HostedClass} lacks them, so no host exposes them
  * @param tasks the functions that its actors can run as tasks, and how many of each may run at once
  * @param changesTo the queue that gets each change of a state; empty for none
- * @param state empty unless its workers check mended states
- * @param taskTerms by function; workers before version 0.5 tell none
- * @param schema the document of a {@link ClassSchema}; empty for workers of version 0.4, and if it is too large
+ * @param state says that its workers check mended states. A schema says that, too
+ * @param taskTerms by function
+ * @param schema the document of a {@link ClassSchema}; empty if it is too large
  * @param fingerprint a hash of its code, which stays the same through a restart; empty if it is not known
- * @param taskRates by function; workers before version 0.7 tell none
+ * @param taskRates by function
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
-    @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state,
+    @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<CheckedState> state,
     @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms, @AbsentIfEmpty Optional<Value> schema,
     @AbsentIfEmpty Optional<Long> fingerprint, @AbsentIfEmpty Optional<Map<String, OfferedRate>> taskRates) {
   /** The highest limit for the tasks of one name. */
@@ -44,15 +43,18 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   public static final ActorRules UNKNOWN = new ActorRules(true, Optional.empty(), Optional.empty(), Optional.empty(),
       Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   static final String KEY = "rules";
-  /** A larger one is left out: it only helps to read what people type. */
-  private static final int LARGEST_OUTLINE = 64 << 10;
+
+  /** @param version of the class */
+  public record CheckedState(long version) {
+    /** Any state fits it, and may lack any component. */
+    ClassSchema toSchema() {
+      return ClassSchema.parse(DictValue.of("version", version, "state", DictValue.of("x-omitted", true)));
+    }
+  }
 
   /** @throws BadArguments if a limit is out of its range, or a task or a queue cannot have its name */
   public ActorRules {
     changesTo.ifPresent(Names::requireValid);
-    if (state.isPresent() && Weight.of(state.get().components(), LARGEST_OUTLINE) >= LARGEST_OUTLINE) {
-      state = Optional.of(new StateOutline(state.get().version(), Value.none()));
-    }
     schema = schema.filter(document -> !ClassSchema.isTooLarge(document));
     schema.ifPresent(ClassSchema::parse);
     if (timeLimitMs.orElse(1L) < 1) {
@@ -66,9 +68,9 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     });
   }
 
-  /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */
+  /** Parses the schema, or makes one that has only the version. Empty unless its workers check mended states. */
   public Optional<ClassSchema> parseSchema() {
-    return schema.map(ClassSchema::parse).or(() -> state.map(StateOutline::toSchema));
+    return schema.map(ClassSchema::parse).or(() -> state.map(CheckedState::toSchema));
   }
 
   /** Throws {@link BadArguments} if an index of a new offer does not fit the class */
@@ -82,7 +84,7 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
 
   /**
    * Returns the next description of this class, with these rates for the tasks of which it tells none. So a worker
-   * cannot lift a rate by being too old for rates, or by lacking the function.
+   * cannot lift a rate by knowing no rates, or by lacking the function.
    */
   public Value keepRatesIn(Value described) {
     if (taskRates.isEmpty() || !(described instanceof DictValue offer && offer.get(KEY) instanceof DictValue rules)) {

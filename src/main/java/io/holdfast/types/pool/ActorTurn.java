@@ -20,15 +20,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param timeLimitMs how long the method may run; the pool sees to that
  * @param dataOnly true if the caller opens no instances, so that the worker should convert the result to data
  * @param trace the W3C headers of the operation's span, if it is part of a trace
- * @param takesPlans true if the hosts read requests and tasks in the effects. Those of version 0.3 would ignore them
+ * @param takesPlans true if the hosts read requests and tasks in the effects
  * @param task present if this is an attempt of a task. Then {@code method} is its function, and there is no state
  * @param entries those that are stored, by their names. Absent unless the hosts read entries in the effects
  * @param entriesToken tells this operation from all others, also from those of another leader. The pool adds it to each
  *     read of entries; absent if none are stored
  * @param versions absent if only one version of the class has run, and it stores its own version
  * @param names of the arguments by position, in the code that has made the call; absent unless the call has waited
- * @param takesBatches true if a worker may take several methods at a time, and hand in their messages together. A pool
- *     of version 0.4 drops it
+ * @param takesBatches true if a worker may take several methods at a time, and hand in their messages together
  * @param shown true if the caller is to see only what the declared type shows of the result
  * @param hasBacklog true if many calls wait for this actor. The pool then hands the method out early
  * @param takesVerdicts true if the host of the actor reads an error in the outcome
@@ -50,6 +49,9 @@ public record ActorTurn(String type, String key, String method, long version, Di
   /** The type of the error with which the pool ends an attempt at its time limit. */
   @ApiStatus.Internal
   public static final String TOO_LONG = "holdfast.TimeLimit";
+  /** The type of the error with which the pool ends a method at its time limit. */
+  @ApiStatus.Internal
+  public static final String METHOD_TOO_LONG = "holdfast.Timeout";
   /** The type of the error with which the pool returns an attempt that no worker has taken during its slot. */
   @ApiStatus.Internal
   public static final String MISSED_SLOT = "holdfast.MissedSlot";
@@ -60,7 +62,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
    * @param id that all attempts of the task share
    * @param number 1 for the first
    * @param wantsResult false if no continuation takes the result
-   * @param token by which its reports find it. Absent if a host is too old for reports and for named pauses
+   * @param token by which its reports find it
    * @param losses how many workers were lost while they ran this task
    * @param then the continuation that takes the result
    * @param paced true if the hosts know the {@link OfferedRate} of its function

@@ -494,9 +494,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     turn.timeLimitMs().ifPresent(limitMs -> method.own(after(limitMs, () -> {
       if (!task.isOver() && !methods.isAbandoned(task)) {
         task.worker().abandon(task);
-        task.fail(new Failed("holdfast.Timeout", turn.type() + "." + turn.method() + " took longer than " + limitMs
-            + " ms at the worker " + task.worker().name() + ", the time limit of its class, and had no effect; make "
-            + "it faster, or raise the limit"));
+        task.fail(new Failed(ActorTurn.METHOD_TOO_LONG, turn.type() + "." + turn.method() + " took longer than "
+            + limitMs + " ms at the worker " + task.worker().name() + ", the time limit of its class, and had no "
+            + "effect; make it faster, or raise the limit"));
       }
       methods.release(task); // without a caller, its actor still waits for it
     })));

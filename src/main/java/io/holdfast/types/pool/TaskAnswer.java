@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param object the object that was made, or that a method returned to be shared; null for a value
  * @param unstarted true if the worker gives the call back before it has begun: another may take it
  * @param lacks what the worker would need to begin the call, such as {@code module 'staff'}. The call then waits for
- *     another worker. Hosts before version 0.3 ignore this and take the error
+ *     another worker
  * @param effects of a method of an actor; empty if it has none
- * @param warnings what the class of that actor does that may lose data. Hosts before version 0.5 ignore them
+ * @param warnings what the class of that actor does that may lose data
  * @param verdict what the error or the decline of an actor's code means
  */
 public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,

@@ -31,7 +31,7 @@ public record WorkerReports(long token, long first, List<ObjectCall> calls) {
   /** The turn names the actor and the attempt, so a worker reaches no others. */
   static CallData call(ActorTurn turn, long first, List<Value> reports, long nowMs) {
     long token = turn.task().orElseThrow().token()
-        .orElseThrow(() -> new BadArguments("this attempt has no token, so its host takes no reports; upgrade it"));
+        .orElseThrow(() -> new BadArguments("this attempt has no token, so it cannot report"));
     return new CallData(CallTarget.of(ActorNames.of(turn.type(), turn.key())), OPERATION,
         Arguments.positional(Value.of(token), Value.of(first), Value.list(reports)), Caller.anonymous(),
         nowMs + LONGEST_MS, null, null);

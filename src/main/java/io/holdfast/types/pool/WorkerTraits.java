@@ -5,7 +5,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 
 /**
- * What a worker says of itself beside a class that it offers. Workers before version 0.6 say nothing.
+ * What a worker says of itself beside a class that it offers.
  *
  * @param rejoins whether its process has been attached before
  * @param answersStopped whether it answers a cancelled attempt of a task with a limit of 1, when the code has ended
