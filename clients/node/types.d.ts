@@ -819,8 +819,8 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
       | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?: string[] | null;
       error?: { type: string; message: string; arguments: V[] | null; stack: string | null; instance: V | null } | null;
       verdict?: { unfit?: string | null; code?: string | null; type?: string | null; is_final?: boolean | null;
-      pause_ms?: number | null; attributes?: any | null; fingerprint?: number | null; throttled?: boolean | null } |
-      null }>;
+      pause_ms?: number | null; attributes?: any | null; fingerprint?: number | null; throttled?: boolean | null;
+      unreadable?: string | null } | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -941,20 +941,20 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
       name: string; cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null;
       names?: readonly (readonly string[])[] | null } | null; warnings?: readonly string[] | null; verdict?: { unfit?:
       string | null; code?: string | null; type?: string | null; is_final?: boolean | null; pause_ms?: Integer | null;
-      attributes?: object | null; fingerprint?: Integer | null; throttled?: boolean | null } | null })[], most?:
-      Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string;
-      args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args:
-      V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string;
-      args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method:
-      string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string;
-      key: string; method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean
-      | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean |
-      null; task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null;
-      then?: string | null; paced?: boolean | null; slot_ms?: number | null } | null; entries?: any | null;
-      entries_token?: number | null; versions?: { schemas: number; stored: number } | null; names?: any[] | null;
-      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean |
-      null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
-      })[]>;
+      attributes?: object | null; fingerprint?: Integer | null; throttled?: boolean | null; unreadable?: string | null }
+      | null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number;
+      function: string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id:
+      number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id:
+      number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
+      object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
+      number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
+      number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any |
+      null; takes_plans?: boolean | null; task?: { id: string; number: number; wants_result: boolean; token?: number |
+      null; losses?: number | null; then?: string | null; paced?: boolean | null; slot_ms?: number | null } | null;
+      entries?: any | null; entries_token?: number | null; versions?: { schemas: number; stored: number } | null;
+      names?: any[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null;
+      takes_verdicts?: boolean | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type:
+      'cancel_task'; id: number })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,

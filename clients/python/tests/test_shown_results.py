@@ -140,8 +140,23 @@ class ShownTest(HttpCase):
         schema = self.ask("openapi.json")["components"]["schemas"]["profile.Excluding"]
         self.assertEqual((["name"], True), (schema["required"], schema["properties"]["passWord"].get("writeOnly")))
 
-    def test_a_worker_of_0_5_leaks_no_instance_and_its_answers_are_shown_after_its_upgrade(self) -> None:
+    def early_package(self) -> pathlib.Path:
         subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", self.directory, "./clients/python/holdfast"], check=True)
+        return pathlib.Path(self.directory, "clients/python")
+
+    def test_a_client_of_0_5_is_refused_with_the_version_that_it_needs(self) -> None:
+        program = "import holdfast\nholdfast.Manager(%r, authkey=%r)" % (self.at["bridge"], self.key.encode())
+        ended = subprocess.run([sys.executable, "-c", program], cwd=self.early_package(), capture_output=True,
+                               text=True)
+        self.assertRegex(ended.stderr, "Denied.*upgrade it to Holdfast 0.9 or later")
+
+    def test_a_worker_that_knows_no_http_leaks_no_instance_and_its_answers_are_shown_after_its_upgrade(self) -> None:
+        # With these two fields, the package of 0.5 passes for such a worker, as somebody might write it.
+        package = self.early_package() / "holdfast"
+        for name, old, new in (("protocol.py", '"op": "prove",', '"op": "prove", "version": "0.9",'),
+                               ("actors/worker.py", '"offer_actor", name, crew.id, offer',
+                                '"offer_actor", name, crew.id, dict(offer, rejoins=False)')):
+            (package / name).write_text((package / name).read_text().replace(old, new))
         with self.worker(self.directory + "/clients/python"):
             for name, (_, _, wanted) in CASES.items():
                 with self.subTest(name):

@@ -1,11 +1,5 @@
 """An unset field of a model is stored with its value, and stays unset."""
 import itertools
-import json
-import os
-import pathlib
-import subprocess
-import sys
-import tempfile
 from typing import Any
 from unittest import mock
 
@@ -15,15 +9,13 @@ from holdfast.actors import states, turns
 from holdfast.actors.calls import method_of
 from holdfast.actors.data import unset
 from holdfast.actors.data.state_forms import restore, state_of
-from holdfast.notes import without_unset
 from holdfast.proxy import HOST
-from holdfast.state_calls import mending
 
 from .deployments import DeployingCase
-from .host import PACKAGES, PYTHONPATH, starts_hosts
+from .host import starts_hosts
 from .marks import needs
 from .programs import LATEST_S
-from .test_shown_results import RELEASE_0_5, HttpCase
+from .test_shown_results import HttpCase
 
 TERMS = """
 from pydantic import BaseModel, Field, RootModel, field_serializer, field_validator, model_validator
@@ -79,26 +71,6 @@ AGREED = {"days": 7, "limit": None, "rate": 1}
 COPIES = ["dict(it)", "copy.deepcopy(it)", "json.loads(json.dumps(it))", "{**it, 'rate': it['days'] - 6}",
           "{key: it[key] * 1 for key in it}", "{key: it[key] for key in ('rate', 'days') if key in it}",
           "Terms(**it).model_dump(exclude_unset=True)"]
-VERSIONS = pathlib.Path(PACKAGES).parents[1] / "src/test/released/odd/versions"
-READ_BY_0_5 = """
-import json, sys, types
-from holdfast.actor_state import restore
-for source, state, way in json.load(sys.stdin):
-    module = sys.modules["shop"] = types.ModuleType("shop")
-    exec(source, vars(module))
-    try:
-        restore(deal := module.Deal(), eval(state))
-        print(eval("deal.kept" + way).model_dump(exclude_unset=True))
-    except TypeError as error:
-        print(type(error).__name__)
-"""
-
-
-def with_0_5(program: str, given: str = "") -> str:
-    with tempfile.TemporaryDirectory() as directory:
-        subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", directory, "./clients/python/holdfast"], check=True)
-        return subprocess.check_output([sys.executable, "-c", program], input=given, text=True,
-                                       cwd=directory + "/clients/python", env=dict(os.environ, PYTHONPATH=PYTHONPATH))
 
 
 def stored(module: Any, made: str = "T") -> Any:
@@ -177,20 +149,6 @@ class UnsetTest(DeployingCase):
         kit = holdfast.ActorKit(self.load(LATER, PLAIN).Deal, 1)
         kit.actor.keep(*message.args)
         self.assert_agreed(kit.state.kept)
-
-    def test_version_0_5_reads_the_values_or_declines_and_takes_no_none_as_given(self) -> None:
-        cases = [(self.source(TERMS, around), repr(stored(self.load(TERMS, around), made)), way)
-                 for around, made, way in CASES]
-        for more, _ in ODD[1:]:
-            parts = TERMS + "    " + more, PLAIN
-            cases.append((self.source(*parts), repr(stored(self.load(*parts))), ""))
-        said = with_0_5(READ_BY_0_5, json.dumps(cases))
-        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(CASES) + ["Misfit"] * len(ODD[1:]), said.splitlines())
-
-    def test_an_edit_brings_no_note_to_workers_that_have_written_none(self) -> None:
-        state = {"actor": "deal/1", "number": 1, "version": 1, "state": {"kept": {}}}
-        edit = mending(self.load(TERMS, PLAIN).Deal, state, lambda deal: setattr(deal.kept, "rate", 2))
-        self.assertEqual({"kept": {"rate": 2}}, edit["state"])
 
     def test_the_next_version_may_rename_remove_or_retype(self) -> None:
         state = stored(self.load(TERMS, PLAIN))
@@ -287,9 +245,6 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
                      dict(m.entries("deal", 1, "all"))[1],
                      self.ask("states?prefix=deal")["states"][0]["state"]["kept"]):
             self.assertEqual({"days": 7, "rate": 1}, seen)
-        self.assertEqual("{'kept': {'days': 7, 'rate': 1}}\n", with_0_5(  # which would otherwise take the new default
-            "import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
-            % (self.at["bridge"], self.key.encode())))
         self.assertEqual(AGREED, self.ask("actors/deal/1/state")["state"]["kept"])
         self.assertEqual(AGREED, self.ask("actors/deal/1/entries?name=all")["entries"][0]["value"])
         self.assertEqual(1, len(list(m.states("deal", where=["kept.days=7", "kept.limit=null"]))))
@@ -297,28 +252,3 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
         self.assertEqual({"rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
         m.mend(deal, 1, {"kept.limit": 5})
         self.assertEqual({"limit": 5, "rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
-
-    def test_a_client_of_0_5_gets_what_0_5_stored_wherever_the_model_is(self) -> None:
-        DeployingCase.setUp(self)
-        inner = "from pydantic import BaseModel\nclass Inner(BaseModel):\n    a: int = 1\n    b: Optional[int] = None"
-        more = "    inner: Inner = Inner()\n    tags: list[str] = []\n    cost: Decimal = Decimal(2)"
-        hints, values = (", ".join(each[at] for each in PLACES) for at in (0, 1))
-        module = self.load(inner, TERMS + more, AROUND % ("tuple[%s]" % hints, "tuple[%s, Box]" % hints))
-        made = "(%s, Box(It=(%s)))" % (values, values)
-        self.m.run_actors(module.Deal)
-        self.m.actor(module.Deal, 1).keep(eval(made, dict(vars(module), T=module.Terms(rate=1))))
-        said = with_0_5("import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
-                        % (self.at["bridge"], self.key.encode()))
-        self.assertEqual(without_unset(stored(module, made)), eval(said))
-
-    def test_a_program_of_0_5_gets_its_answers_also_with_the_client_of_0_5(self) -> None:
-        def program(step: str) -> str:
-            return "import runpy, sys\nsys.argv[1:] = %r\nrunpy.run_path(%r, run_name='__main__')" % (
-                [self.at["bridge"], step], str(VERSIONS / "versions.py"))
-
-        def run(step: str) -> str:
-            return subprocess.check_output([sys.executable, "-c", program(step)], text=True, timeout=LATEST_S)
-
-        with mock.patch.dict(os.environ, HOLDFAST_AUTHKEY=self.key, PYTHONPATH=PYTHONPATH):
-            said = run("store") + with_0_5(program("read")) + run("upgrade") + run("restart")
-        self.assertEqual((VERSIONS / "124251ae-python.txt").read_text(), said)
