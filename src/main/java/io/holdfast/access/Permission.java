@@ -27,7 +27,7 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
   public static final String READS = "reads";
   /**
    * Stands for the operations of an object's own class. No method can have this name, so older files keep their
-   * meaning. Hosts before version 0.6 take it for the name of an operation, and therefore allow nothing by it.
+   * meaning.
    */
   public static final String OWN = PassedRights.OWN;
   /** What version 0.1 called some operations. Files of users that were written for it still allow them. */

@@ -280,7 +280,6 @@ public record UsersFile(Map<String, UserEntry> users) {
       }
       texts(node, "inbound", user.inbound().stream().map(NamePattern::text).toList());
       texts(node, "outbound", user.outbound().stream().map(NamePattern::text).toList());
-      // Without tokens there is no such field, so that hosts before version 0.5 can read the file.
       for (UserToken token : user.tokens()) {
         ObjectNode one = node.withArrayProperty("tokens").addObject().put("name", token.name())
             .put("sha256", token.sha256());

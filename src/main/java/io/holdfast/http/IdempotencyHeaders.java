@@ -20,8 +20,8 @@ final class IdempotencyHeaders {
   }
 
   /**
-   * Returns the key of a call, or null. Version 0.4 ignored the header, and some libraries add it to every request. So
-   * a request that 0.4 could have answered only gets a warning.
+   * Returns the key of a call, or null. Some libraries add the header to every request, so one that neither calls an
+   * actor nor has a token only gets a warning.
    */
   static IdempotencyKey keyOf(RoutingContext request) {
     if (!request.request().headers().contains(KEY) || request.request().method() != HttpMethod.POST) {

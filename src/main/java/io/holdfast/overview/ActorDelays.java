@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** Decides when a message or a reminder that waits counts as stuck. */
 @ApiStatus.Internal
 public final class ActorDelays {
-  /** How Java classes and workers decline a call. Other hosts, also those of version 0.4, send only the text. */
+  /** How Java classes and workers decline a call. Other hosts send only the text. */
   private static final Pattern DECLINED =
       Pattern.compile("can read (its|these) arguments|has no (such operation|operation ')");
 

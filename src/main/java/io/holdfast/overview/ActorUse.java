@@ -56,15 +56,11 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     }
   }
 
-  /** Hosts of version 0.3 keep no failed messages, and tell no stalls and no tasks. */
   public ActorUse {
-    kept = kept == null ? 0 : kept;
-    stalls = stalls == null ? List.of()
-        : stalls.stream().sorted(Comparator.comparingLong(Stall::sinceMs).reversed()).limit(MOST_STALLS).toList();
-    tasks = tasks == null ? List.of() : List.copyOf(tasks.stream()
+    stalls = stalls.stream().sorted(Comparator.comparingLong(Stall::sinceMs).reversed()).limit(MOST_STALLS).toList();
+    tasks = List.copyOf(tasks.stream()
         .collect(Collectors.toMap(TaskUse::name, use -> use, TaskUse::plus, TreeMap::new)).values());
-    warnings = warnings == null ? List.of() // from a host before version 0.5
-        : warnings.stream().distinct().limit(Warnings.MOST).toList();
+    warnings = warnings.stream().distinct().limit(Warnings.MOST).toList();
   }
 
   /** Without indexes. */

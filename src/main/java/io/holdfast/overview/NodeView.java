@@ -14,25 +14,15 @@ import org.jetbrains.annotations.ApiStatus;
  * @param lately what happened there, the latest first
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
  * @param largest the objects that may not grow because they fill its heap, and problems of its disk and settings
- * @param actorWaits which operations wait for its actors; hosts before version 0.5 tell none
- * @param backups what it has heard of each archive; likewise
- * @param lostNodes those that it has seen leave with objects or a vote; hosts before version 0.9 tell none
+ * @param actorWaits which operations wait for its actors
+ * @param backups what it has heard of each archive
+ * @param lostNodes those that it has seen leave with objects or a vote
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
     List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
     List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits, List<BackupStatus> backups,
     @AbsentIfEmpty Optional<List<LostNode>> lostNodes) {
-
-  /** Hosts of version 0.2 tell no actors, problems, losses or largest objects. */
-  public NodeView {
-    actors = actors == null ? List.of() : actors;
-    problems = problems == null ? List.of() : problems;
-    losses = losses == null ? List.of() : losses;
-    largest = largest == null ? List.of() : largest;
-    actorWaits = actorWaits == null ? List.of() : actorWaits;
-    backups = backups == null ? List.of() : backups;
-  }
 
   /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,

@@ -30,13 +30,6 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     @AbsentIfEmpty Optional<Integer> partitions, @AbsentIfEmpty Optional<List<BackupStatus>> backups,
     @AbsentIfEmpty Optional<List<Pause>> pauses) {
 
-  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
-  public Overview {
-    quotas = quotas == null ? List.of() : quotas;
-    actors = actors == null ? List.of() : actors;
-    losses = losses == null ? List.of() : losses;
-  }
-
   /** Without pauses. */
   public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
       List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
@@ -165,11 +158,6 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    */
   public record Queue(String name, String type, State state, long items, long leased, long dead, long max, int takers,
       int putters, double inPerMin, double outPerMin, List<Long> depths, Boolean paused) {
-
-    /** Hosts before version 0.3 cannot pause a queue. */
-    public Queue {
-      paused = paused != null && paused;
-    }
 
     /** A queue that is not paused. */
     public Queue(String name, String type, State state, long items, long leased, long dead, long max, int takers,

@@ -60,9 +60,8 @@ public final class OverviewBuilder {
         .filter(wait -> wait.waitedMs() >= thresholds.deadlockMs())));
     losses = views.stream().flatMap(view -> view.losses().stream()).sorted(Comparator.comparingLong(Loss::agoMs))
         .toList();
-    views.stream().flatMap(view -> view.losses().stream() // a leader of version 0.8 tells only the single objects
-        .filter(loss -> !loss.what().equals(LostNode.WHAT) || view.lostNodes().isEmpty()))
-        .filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).sorted(Comparator.comparingLong(Loss::agoMs))
+    losses.stream().filter(loss -> !loss.what().equals(LostNode.WHAT)) // a lost node is one finding, for all objects
+        .filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS)
         .forEach(loss -> stuck.add(
             new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // a host that was away has an old report

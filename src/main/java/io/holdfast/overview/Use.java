@@ -37,11 +37,6 @@ public sealed interface Use {
    */
   record Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
       String diedBy, Boolean paused, @AbsentIfEmpty Optional<Long> nearLimit) implements Use {
-    /** Hosts before version 0.3 cannot pause a queue. */
-    public Queue {
-      paused = paused != null && paused;
-    }
-
     /** A queue that has room for more dead letters. */
     public Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
         String diedBy, Boolean paused) {
@@ -81,11 +76,6 @@ public sealed interface Use {
    * @param workers perhaps not all; never null
    */
   record Pool(long waiting, long running, long over, Optional<Unfit> unfit, List<Worker> workers) implements Use {
-    /** Hosts of version 0.3 tell no workers. */
-    public Pool {
-      workers = workers == null ? List.of() : workers;
-    }
-
     /** A pool that tells no workers. */
     public Pool(long waiting, long running, long over, Optional<Unfit> unfit) {
       this(waiting, running, over, unfit, List.of());

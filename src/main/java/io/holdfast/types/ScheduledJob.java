@@ -1,7 +1,6 @@
 package io.holdfast.types;
 
 import io.holdfast.model.ObjectCall;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,12 +17,6 @@ import java.util.Optional;
  */
 public record ScheduledJob(String name, ObjectCall call, String when, Optional<Long> nextMs, boolean running, long runs,
     Optional<Long> lastMs, Optional<String> error, Boolean paused, Long timeLimitMs) {
-
-  /** A host of an earlier version tells neither of the last two. */
-  public ScheduledJob {
-    paused = Objects.requireNonNullElse(paused, false);
-    timeLimitMs = Objects.requireNonNullElse(timeLimitMs, SharedSchedule.TIME_LIMIT_MS);
-  }
 
   /** A job that is not paused, and has the usual time limit. */
   public ScheduledJob(String name, ObjectCall call, String when, Optional<Long> nextMs, boolean running, long runs,

@@ -2,16 +2,9 @@ package io.holdfast.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.model.RecordShape;
 import io.holdfast.overview.LostNode.Vote;
-import io.holdfast.overview.Overview.Node;
 import io.holdfast.overview.Overview.Stuck;
-import io.holdfast.overview.Overview.Thresholds;
-import io.holdfast.value.DictValue;
-import io.holdfast.value.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,18 +42,5 @@ class LostNodeTest {
   void withoutAQuorumNobodyIsToldToRemoveAVoter() {
     assertThat(texts(voter(0, Vote.MISSED), voter(0, Vote.NEEDED))).singleElement().asString()
         .contains("start it again").doesNotContain("remove");
-  }
-
-  @Test
-  void theLossesOfALeaderThatTellsNoNodesStayFindings() {
-    Loss loss = new Loss("book", "object", Loss.Outcome.DROPPED, LostNode.WHAT, 1, 0, "It was in the memory of a:1.");
-    RecordShape shape = new RecordShape(NodeView.class);
-    Map<Value, Value> told = new LinkedHashMap<>(((DictValue) shape.toValue(new NodeView(
-        new Node("n", "", true, 0, 0, true, ""), 0, 0, List.of(), List.of(), List.of()))).entries());
-    told.remove(Value.of("lost_nodes"));
-    told.put(Value.of("losses"), Value.list(new RecordShape(Loss.class).toValue(loss)));
-
-    assertThat(new OverviewBuilder(List.of((NodeView) shape.toJava(new DictValue(told))), new Thresholds(1, 1)).stuck())
-        .map(Stuck::text).containsExactly(loss.text());
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * <p>A fingerprint has three parts, and a repeat must match one. The last is of the {@link Canonical} form, so a repeat
  * may come from any language or listener. That depends on the class, which a deployment may change, so the second has
- * the arguments as they were sent. Version 0.5 writes and compares only the first two.
+ * the arguments as they were sent. Those that version 0.5 has stored have only the first two.
  */
 final class CallFingerprint {
   private static final int ID_BYTES = 15;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The messages of {@link ChangesTo}. They are plain ones, so hosts of version 0.3 keep and deliver them, too. */
+/** The messages of {@link ChangesTo}. They are plain ones. */
 @ApiStatus.Internal
 public final class StateChanges {
   private static final String PUT = "put";

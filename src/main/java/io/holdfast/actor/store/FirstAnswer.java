@@ -87,7 +87,6 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
     return Value.list(Value.of(fingerprint), Value.of(error.code().number()), Value.of(error.getMessage()), details);
   }
 
-  /** Earlier versions read the first five, and ignore the rest. */
   private Value detailsOf(Failed failed) {
     List<Value> details = new ArrayList<>(List.of(Value.of(failed.type()), ErrorConversion.argumentsOf(failed),
         Value.of(failed.remoteStack()), failed.instance() instanceof Value instance ? instance : Value.none(),

@@ -29,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Frees idempotency keys, and marks their calls as undone. A free key's answer has long expired, and that of an undone
- * call is an error, so version 0.5 treats both rightly. Both keep the first answer, for the revert of a revert. Use it
+ * call is an error. Both keep the first answer, for the revert of a revert. Use it
  * in a turn of the actor; its futures complete on any thread.
  */
 @ApiStatus.Internal

@@ -58,9 +58,6 @@ final class TokenCommands {
       terminal.out().println(secret);
       terminal.say("made the token '" + token.name() + "' of '" + user.name() + "'; it is not shown again. Send it as "
           + "'Authorization: Bearer TOKEN' to a host that was started with --users " + file());
-      if (users.users().values().stream().allMatch(each -> each.tokens().isEmpty())) {
-        terminal.say("note: hosts before version 0.5 cannot read a file with tokens");
-      }
       return ExitCode.OK;
     }
   }

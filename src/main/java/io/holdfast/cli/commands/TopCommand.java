@@ -173,7 +173,7 @@ public final class TopCommand implements CliCommand {
     TextTable types = new TextTable(Column.ACTOR_TYPE, Column.ACTORS, Column.LOADED, Column.PAGED_OUT, Column.WAITING,
         Column.LONGEST_WAIT, Column.FAILED);
     overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
-        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), failed(use)));
+        use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), use.kept()));
     types.print(out);
     Predicate<Event> isNew = event -> overview.stuck().stream().noneMatch(one -> one.text().endsWith(event.text()));
     for (ActorUse use : overview.actors()) {
@@ -220,11 +220,6 @@ public final class TopCommand implements CliCommand {
     tasks.print(out);
     types.forEach(type -> type.tasks().forEach(use -> use.lastError().ifPresent(error ->
         out.println(TextTable.plain("Latest failure, " + Ages.text(error.agoMs()) + " ago: " + error.text())))));
-  }
-
-  /** Those that are kept. A host of version 0.3 only counts them. */
-  private static long failed(ActorUse use) {
-    return use.kept() == 0 && use.lastFailure().isPresent() ? use.failed() : use.kept();
   }
 
   private static String state(Overview.State state) {

@@ -12,10 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record TurnStamp(long timeMs, String operation, Author author) {
   /** The first {@link Protocol} that has stamps. */
   public static final int PROTOCOL = 5;
-  /**
-   * Before the operation of a turn that changes neither the state nor entries. Version 0.5 takes every stamp for such a
-   * change, and must not choose an actor for a revert by this one.
-   */
+  /** Before the operation of a turn that changes neither the state nor entries. */
   public static final String NO_DATA = "~";
 
   public TurnStamp unmarked() {

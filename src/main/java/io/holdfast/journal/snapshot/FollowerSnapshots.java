@@ -57,7 +57,7 @@ public final class FollowerSnapshots {
 
   /**
    * Whether it is time for a snapshot. If so, this counts as a try. An overdue snapshot needs no permit: another
-   * follower may hang, and leaders of earlier versions give none.
+   * follower may hang.
    */
   public synchronized boolean isDue(boolean hasPermit) {
     boolean hasRoom = disk.room().forCalls();

@@ -6,10 +6,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
-import io.holdfast.model.ObjectCall;
-import io.holdfast.model.OperationModel;
-import io.holdfast.model.TypeModel;
-import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.value.DictValue;
@@ -19,7 +15,6 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -274,16 +269,5 @@ class ScheduleRunnerTest extends WithSchedule {
     assertThat(daysOf("0 0 9 1-7 * MON", "others")).anyMatch(FIRST_MONDAY.negate());
     call("remove", "job");
     assertThat(daysOf("0 0 9 1-7 * MON", "jobs")).allMatch(FIRST_MONDAY);
-  }
-
-  @Test
-  void aProxySendsAnEarlierHostNoTimeLimitAndReadsItsJobs() {
-    TypeModel model = TypeModel.of(SharedSchedule.class);
-    assertThat(model.operation("after").arguments(new Object[] {"one", 1L, ObjectCall.of("jobs", "put"),
-        Optional.empty()}).size()).isEqualTo(3);
-    OperationModel job = model.operation("job");
-    assertThat(job.resultObject(DictValue.of("name", "one", "call", PUT, "when", "once", "running", false, "runs", 0)))
-        .isEqualTo(new ScheduledJob("one", ObjectCall.of("jobs", "put", "report"), "once", Optional.empty(), false, 0,
-            Optional.empty(), Optional.empty()));
   }
 }
