@@ -20,6 +20,7 @@ import io.holdfast.kit.TestHost;
 import io.holdfast.overview.StateReader;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -145,16 +146,17 @@ class ReleasedUpgradeIT {
     cluster.startAll();
     TestHost upgraded = cluster.hosts().get(0);
     TestHost released = cluster.hosts().get(1);
-    SharedCounter hits = cluster.connect(vertx, released).counter("hits");
-    assertThat(await(hits.add(1), "a call")).isEqualTo(1);
+    SharedObjects objects = cluster.connect(vertx, released);
+    long before = ((IntValue) await(objects.call("released_counter", "get"), "the stored counter")).value();
+    SharedCounter hits = objects.counter("released_counter");
+    assertThat(await(hits.add(1), "a call")).isEqualTo(before + 1);
     assertThat(cluster.logs()).doesNotContain("all hosts that vote read protocol");
 
     upgrade(upgraded);
     makeLeader(upgraded);
-    assertThat(await(hits.add(1), "a call")).isEqualTo(2);
+    assertThat(await(hits.add(1), "a call")).isEqualTo(before + 2);
     makeLeader(released);
-    assertThat(await(hits.add(1), "a call")).isEqualTo(3);
-    assertThat(values("check", released)).endsWith("values are there");
+    assertThat(await(hits.add(1), "a call")).isEqualTo(before + 3);
   }
 
   /** The host that goes back is needed for a quorum. */

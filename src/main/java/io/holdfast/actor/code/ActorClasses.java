@@ -275,10 +275,6 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
         + "with 'serve --tasks' or Actors.withTasks, or start a worker that has it";
   }
 
-  public List<String> tasksWithRates() {
-    return tasks.values().stream().filter(code -> code.declaresRate(this)).map(code -> code.name).sorted().toList();
-  }
-
   public List<String> problemsOfTasks() {
     return tasks.values().stream().map(TaskCode::problem).filter(Objects::nonNull).toList();
   }

@@ -36,10 +36,8 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StoredCallPage;
-import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,8 +139,8 @@ final class StateService {
     }
     Matcher cursor = searches.cursor(after);
     int partition = Integer.parseInt(cursor.group(1));
-    return PeerFeature.FREE_KEYS.required(directory.askLeader(partition, new FreeKeysOf(
-        pattern.substring(0, pattern.length() - 1), JavaValues.toValue(keys.after(cursor.group(2)))))).map(said -> {
+    return directory.askLeader(partition, new FreeKeysOf(
+        pattern.substring(0, pattern.length() - 1), JavaValues.toValue(keys.after(cursor.group(2))))).map(said -> {
           FreedKeys step = JavaValues.toJava(said, FreedKeys.class);
           return new FreedKeys(step.counts(), next(partition, step.next()));
         });
@@ -179,19 +177,8 @@ final class StateService {
         Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
         asked.data().trace()));
     actors.route(call);
-    PeerFeature feature = operation.equals(StateCalls.UNDO) ? PeerFeature.UNDO
-        : operation.equals(StateCalls.TRY_MIGRATION) ? PeerFeature.MIGRATION_TRIALS : PeerFeature.STATES;
-    return feature.required(call.answer()
-        .recover(e -> Future.failedFuture(e instanceof NoSuchOperation no ? lacks(actor, no) : e)));
-  }
-
-  /** The error is about the type of the object. Only that of an actor is also the beginning of its name. */
-  private HoldfastException lacks(String actor, NoSuchOperation operation) {
-    String type = ActorNames.type(actor);
-    boolean isActor = type.equals(operation.about()) && (actors.reserves(actor)
-        || BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(type)));
-    return isActor && !directory.isAlone() ? operation
-        : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations");
+    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation
+        ? new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations") : e));
   }
 
   // ---------------------------------------------------------------- searches
@@ -257,7 +244,7 @@ final class StateService {
     Matcher cursor = searches.cursor(after);
     int partition = Integer.parseInt(cursor.group(1));
     Value query = JavaValues.toValue(new CallQuery(Set.copyOf(types), cursor.group(2), limit));
-    return PeerFeature.STORED_CALLS.required(directory.askLeader(partition, new SearchCalls(query)))
+    return directory.askLeader(partition, new SearchCalls(query))
         .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e)))
         .map(said -> JavaValues.toJava(said, StoredCallPage.class))
         .map(page -> new StoredCallPage(page.calls(), next(partition, page.next())));

@@ -5,7 +5,6 @@ import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
 import io.holdfast.actor.rate.Pacer;
 import io.holdfast.actor.store.ActorData;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
@@ -272,13 +271,6 @@ public final class Outboxes {
     return Stream.concat(tasks.withoutCode().stream(), backlog.linesWithRows().filter(line -> line.key.isOfTasks())
         .filter(line -> !isPaused(line)).map(line -> line.key.destination())
         .filter(name -> classes.tasks(name) == null)).distinct().toList();
-  }
-
-  /** Warns while a host that knows no rates could run tasks that have one. */
-  public Optional<String> problemOfRates() {
-    List<String> names = journal.protocol() < ActorFact.PROTOCOL_OF_RATES ? classes.tasksWithRates() : List.of();
-    return names.stream().findFirst().map(name -> "The rates of tasks such as " + name + " may be exceeded, because "
-        + "the cluster still allows hosts before version 0.7, which ignore them; finish the upgrade of all hosts.");
   }
 
   /** Tries these now, also those whose refusals could not be stored. */

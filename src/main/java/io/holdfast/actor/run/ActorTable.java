@@ -461,7 +461,7 @@ public final class ActorTable implements ServedTable {
     Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls.stalls().stream())
         .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
     return counts.values().stream()
-        .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type),
+        .map(type -> type.use(nowMs, waiting.get(type), stalls.getOrDefault(type.type, List.of()),
             Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of()),
             type.versions.use(classes.versionOf(type.type), classes.storedVersion(type.type))))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
@@ -494,7 +494,6 @@ public final class ActorTable implements ServedTable {
     outboxes.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
         + ActorClasses.missingTasks(task) + "."));
     classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
-    outboxes.problemOfRates().ifPresent(problem -> problems.put(problem, problem));
     return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
         .filter(what -> !file.isLost()) // the journal reports that, with its repair
         .map(what -> "I" + what.substring(1) + ".")).toList();

@@ -147,7 +147,7 @@ final class ClusterNames {
     String holder = holderOf(name, node);
     if (holder.equals(node)) {
       return Future.succeededFuture();
-    } else if (peers.hasElections() || !peers.those(said -> said.phase() == Peer.HostPhase.UNKNOWN).isEmpty()) {
+    } else if (peers.hasElections()) {
       link.ask(node, leadership.partition(), new Lose(name));
       return Future.succeededFuture();
     }

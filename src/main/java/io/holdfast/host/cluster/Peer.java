@@ -45,7 +45,6 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     List<String> failing) {
   /** Where a node is in its life. */
   public enum HostPhase {
-    UNKNOWN,
     SERVING,
     /** It was paused a moment ago, so the others may have gone on without it. */
     RESUMED,

@@ -151,10 +151,6 @@ public final class LocalObjects {
     return entries;
   }
 
-  public DictValue completeOptions(String name, ObjectType type, DictValue given, boolean lasts) {
-    return type.completeOptions(given);
-  }
-
   /**
    * Creates the object, unless the name is taken here.
    *

@@ -190,7 +190,7 @@ public final class ObjectService {
         UnnamedReferences.refuseIn(wanted.own());
       }
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
-      DictValue complete = wanted.withCreator(objects.completeOptions(id, known, wanted.own(), lasts));
+      DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
           () -> known.create(complete), loop);
       return name.isEmpty() ? made(maker.get().entry())
