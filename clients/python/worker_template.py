@@ -230,7 +230,7 @@ def main():
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     try:
         options = parser.parse_args(with_option_files(sys.argv[1:]))
-    except UnicodeError as error:
+    except BadOptionFile as error:
         parser.error(str(error))
     except (OSError, ValueError) as error:
         parser.error("cannot read a file of options: %s; check the name after the @" % error)

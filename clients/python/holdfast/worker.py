@@ -1476,6 +1476,10 @@ _ESCAPE = r"(?s)\\(?:([0-3][0-7]{2}|[0-7]{1,2})|(.))"
 _CONTROLS = dict(zip("abfnrtv", "\a\b\f\n\r\t\v"))
 
 
+class BadOptionFile(ValueError):
+    """The message says what to change in the file."""
+
+
 def with_option_files(arguments: List[str]) -> List[str]:
     """@raises OSError, ValueError: if a file of options cannot be read"""
     words: List[str] = []
@@ -1485,7 +1489,11 @@ def with_option_files(arguments: List[str]) -> List[str]:
         word, as_path = rest.pop()
         before = words[-1] if words else ""
         is_path = before in _PATHS or before not in _NAMES and (word[:1] == "@" or word.split("=")[0] in _PATHS)
-        if is_path and not os.path.exists(re.sub("^(@|--[a-z-]+=)", "", word)):
+        if is_path and word != as_path:
+            escaped = re.sub("^(@|--[a-z-]+=)", "", word)
+            if os.path.exists(escaped):
+                raise BadOptionFile("'%s' keeps its backslashes, but %r exists, which is that path with them as "
+                                    "escapes; rename that file, or write its name without escapes" % (as_path, escaped))
             word = as_path
         use = (word, before if before in _PATHS else "")
         if not re.match("@[^@]", word) or before in _NAMES or before in _PATHS and not os.path.exists(word[1:]):
@@ -1509,9 +1517,9 @@ def _read(file: str) -> str:
         text = content.decode(encoding, "replace")
     for number, line in enumerate(re.split("\r\n?|\n", text), 1):
         if any("\ufffd" in word for word, _ in _split(line)):  # a comment may be in any encoding
-            raise UnicodeError("'@%s': line %d: this line has a character that is not in %s. Another encoding, such as "
-                               "Latin-1, was used; save the text as UTF-8"
-                               % (file, number, "UTF-16" if is_wide else "UTF-8"))
+            raise BadOptionFile("'@%s': line %d: this line has a character that is not in %s. Another encoding, such "
+                                "as Latin-1, was used; save the text as UTF-8"
+                                % (file, number, "UTF-16" if is_wide else "UTF-8"))
     return text
 
 
@@ -1528,7 +1536,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1531, r'''
+_MODULES["holdfast_worker.pickles"] = 1539, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1697,7 +1705,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1700, r'''
+_MODULES["holdfast_worker.pools"] = 1708, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1821,7 +1829,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1824, r'''
+_MODULES["holdfast_worker.proxies"] = 1832, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1938,7 +1946,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1941, r'''
+_MODULES["holdfast_worker.readiness"] = 1949, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -1998,7 +2006,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2001, r'''
+_MODULES["holdfast_worker.stops"] = 2009, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2037,7 +2045,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2040, r'''
+_MODULES["holdfast_worker.supervisor"] = 2048, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2163,7 +2171,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2166, r'''
+_MODULES["holdfast_worker.tasks"] = 2174, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2340,7 +2348,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2343, r'''
+_MODULES["holdfast_worker.threads"] = 2351, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2391,7 +2399,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2394, r'''
+_MODULES["holdfast_worker.turns"] = 2402, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2594,7 +2602,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2597, r'''
+_MODULES["holdfast_worker.waits"] = 2605, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2721,7 +2729,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2724, r'''
+_MODULES["holdfast_worker.backoff"] = 2732, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -2927,7 +2935,7 @@ def main():
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
     try:
         options = parser.parse_args(with_option_files(sys.argv[1:]))
-    except UnicodeError as error:
+    except BadOptionFile as error:
         parser.error(str(error))
     except (OSError, ValueError) as error:
         parser.error("cannot read a file of options: %s; check the name after the @" % error)

@@ -39,6 +39,11 @@ class WorkerOptionsTest(unittest.TestCase):
                 self.file.write_text(content + "\r\n@options", encoding)
                 self.assertEqual(words, " ".join(workers.with_option_files(["@options"])))
 
+    def test_a_path_that_exists_with_its_backslashes_as_escapes_is_refused(self) -> None:
+        pathlib.Path("ann").touch()
+        self.file.write_text(r'--trust "a\156n"')
+        self.assertRaisesRegex(ValueError, "'ann' exists.*rename that file", workers.with_option_files, ["@options"])
+
     def test_a_missing_or_endless_file_is_named(self) -> None:
         self.assertRaisesRegex(OSError, "options", workers.with_option_files, ["@options"])
         self.file.write_bytes(bytes(17 << 20))
@@ -48,7 +53,7 @@ class WorkerOptionsTest(unittest.TestCase):
         self.file.write_text("--processes 1 # pr\u00fcfen\r\n", "cp1252")
         self.assertEqual(["--processes", "1"], workers.with_option_files(["@options"]))
         self.file.write_text("# pr\u00fcfen\n--name gr\u00fcn", "cp1252")
-        self.assertRaisesRegex(UnicodeError, "'@options': line 2: .* not in UTF-8.*; save the text as UTF-8$",
+        self.assertRaisesRegex(ValueError, "'@options': line 2: .* not in UTF-8.*; save the text as UTF-8$",
                                workers.with_option_files, ["@options"])
 
     @starts_hosts

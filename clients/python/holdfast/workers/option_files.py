@@ -12,6 +12,10 @@ _ESCAPE = r"(?s)\\(?:([0-3][0-7]{2}|[0-7]{1,2})|(.))"
 _CONTROLS = dict(zip("abfnrtv", "\a\b\f\n\r\t\v"))
 
 
+class BadOptionFile(ValueError):
+    """The message says what to change in the file."""
+
+
 def with_option_files(arguments: List[str]) -> List[str]:
     """@raises OSError, ValueError: if a file of options cannot be read"""
     words: List[str] = []
@@ -21,7 +25,11 @@ def with_option_files(arguments: List[str]) -> List[str]:
         word, as_path = rest.pop()
         before = words[-1] if words else ""
         is_path = before in _PATHS or before not in _NAMES and (word[:1] == "@" or word.split("=")[0] in _PATHS)
-        if is_path and not os.path.exists(re.sub("^(@|--[a-z-]+=)", "", word)):
+        if is_path and word != as_path:
+            escaped = re.sub("^(@|--[a-z-]+=)", "", word)
+            if os.path.exists(escaped):
+                raise BadOptionFile("'%s' keeps its backslashes, but %r exists, which is that path with them as "
+                                    "escapes; rename that file, or write its name without escapes" % (as_path, escaped))
             word = as_path
         use = (word, before if before in _PATHS else "")
         if not re.match("@[^@]", word) or before in _NAMES or before in _PATHS and not os.path.exists(word[1:]):
@@ -45,9 +53,9 @@ def _read(file: str) -> str:
         text = content.decode(encoding, "replace")
     for number, line in enumerate(re.split("\r\n?|\n", text), 1):
         if any("\ufffd" in word for word, _ in _split(line)):  # a comment may be in any encoding
-            raise UnicodeError("'@%s': line %d: this line has a character that is not in %s. Another encoding, such as "
-                               "Latin-1, was used; save the text as UTF-8"
-                               % (file, number, "UTF-16" if is_wide else "UTF-8"))
+            raise BadOptionFile("'@%s': line %d: this line has a character that is not in %s. Another encoding, such "
+                                "as Latin-1, was used; save the text as UTF-8"
+                                % (file, number, "UTF-16" if is_wide else "UTF-8"))
     return text
 
 

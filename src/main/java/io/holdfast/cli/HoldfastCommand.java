@@ -37,12 +37,14 @@ import io.holdfast.journal.HeapTooSmall;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
+import io.holdfast.system.RemovedSettings;
 import io.vertx.core.Future;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -147,7 +149,9 @@ public final class HoldfastCommand {
     CliCommand command = (CliCommand) chosen.commandSpec().userObject();
     Future<Integer> code;
     try {
-      code = command.run(terminal);
+      code = RemovedSettings.refusalOfSwitches(terminal.environment())
+          .map(refusal -> Future.<Integer>failedFuture(new UsageException(refusal)))
+          .orElseGet(() -> command.run(terminal));
     } catch (RuntimeException e) {
       code = Future.failedFuture(e);
     }
@@ -158,6 +162,11 @@ public final class HoldfastCommand {
     String command = line.getCommandSpec().qualifiedName();
     String message = problem.getMessage();
     if (problem instanceof CommandLine.UnmatchedArgumentException unmatched) {
+      Optional<String> removed = Optional.of(unmatched.getUnmatched().get(0).split("=", 2)[0])
+          .filter(word -> word.startsWith("--")).flatMap(RemovedSettings::refusalOf);
+      if (removed.isPresent()) {
+        return failed(terminal, new UsageException(removed.get()));
+      }
       List<String> suggestions = unmatched.getSuggestions();
       message = (unmatched.isUnknownOption() ? "unknown option " : "unexpected argument ")
           + UsageException.shown(unmatched.getUnmatched().get(0))

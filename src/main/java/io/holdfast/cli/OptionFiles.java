@@ -50,7 +50,7 @@ final class OptionFiles {
   /**
    * The arguments, with the words of each file of options in its place.
    *
-   * @throws UsageException if such a file is in an unknown encoding
+   * @throws UsageException if such a file is in an unknown encoding, or a path in it has two meanings
    */
   static String[] expand(Terminal terminal, CommandSpec root, String... arguments) {
     return new OptionFiles(terminal, root, arguments).words().toArray(String[]::new);
@@ -72,18 +72,18 @@ final class OptionFiles {
     return words;
   }
 
-  /** A path keeps its backslashes. Earlier versions read them as escapes, and what they stored there is still found. */
+  /** A path keeps its backslashes. If it exists with escapes in their place, the user's data may be there. */
   private String meaningOf(OptionWord word) {
     if (word.asPath().equals(word.text()) || !isPath(word.asPath())) {
       return word.text();
     }
     String escaped = word.text().replaceFirst("^(@|--[a-z-]+=)", "");
-    if (!exists(escaped)) {
-      return word.asPath();
+    if (exists(escaped)) {
+      throw new UsageException(UsageException.shown(word.asPath()) + " keeps its backslashes, but "
+          + UsageException.shown(escaped) + " exists, which is that path with them as escapes; rename that file, or "
+          + "write its name without escapes");
     }
-    terminal.say("note: " + UsageException.shown(word.asPath()) + " is read as " + UsageException.shown(escaped)
-        + ", because that file exists; to keep the backslashes, double them");
-    return word.text();
+    return word.asPath();
   }
 
   private boolean isPath(String word) {

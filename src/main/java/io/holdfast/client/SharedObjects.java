@@ -36,6 +36,7 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.system.OwnThreads;
+import io.holdfast.system.RemovedSettings;
 import io.holdfast.system.StopSteps;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
@@ -161,7 +162,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    * begin when it has started. The log says so after three seconds.
    */
   public static Future<SharedObjects> connect(Vertx vertx) {
-    return CallFutures.of(LocalPath.connect(vertx)).map(path -> over(vertx, path));
+    return unlessRefused(() -> CallFutures.of(LocalPath.connect(vertx)).map(path -> over(vertx, path)));
   }
 
   /**
@@ -218,7 +219,8 @@ public final class SharedObjects implements ProxiesWithOptions {
       return CallFutures.of(Future.failedFuture(new BadArguments("'waitForHost' is " + waitForHost
           + "; pass a positive time, or Duration.ZERO to try each address once")));
     }
-    return CallFutures.map(BridgePath.connect(vertx, address, millis(waitForHost), false), path -> over(vertx, path));
+    return unlessRefused(() -> CallFutures.map(BridgePath.connect(vertx, address, millis(waitForHost), false),
+        path -> over(vertx, path)));
   }
 
   /**
@@ -227,7 +229,13 @@ public final class SharedObjects implements ProxiesWithOptions {
    * makes no call for any thread, and may lose its session.
    */
   public static Future<SharedObjects> connectOnThisLoop(Vertx vertx, BridgeAddress address) {
-    return CallFutures.map(BridgePath.connect(vertx, address, 0, true), path -> over(vertx, path));
+    return unlessRefused(() -> CallFutures.map(BridgePath.connect(vertx, address, 0, true), path -> over(vertx, path)));
+  }
+
+  private static Future<SharedObjects> unlessRefused(Supplier<Future<SharedObjects>> connect) {
+    return RemovedSettings.refusalOfSwitches(System.getenv())
+        .map(refusal -> CallFutures.of(Future.<SharedObjects>failedFuture(new BadArguments(refusal))))
+        .orElseGet(connect);
   }
 
   /** A client of a host that will start on this Vert.x instance. Its calls and their deadlines wait for that. */

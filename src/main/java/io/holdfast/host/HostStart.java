@@ -11,6 +11,7 @@ import io.holdfast.model.binding.RecordForm;
 import io.holdfast.object.Clock;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.OwnThreads;
+import io.holdfast.system.RemovedSettings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -51,6 +52,9 @@ final class HostStart {
   /** Does what takes long: reads the declarations of all types, then opens the journal. */
   private static KnownTypes read(HostOptions options, Recipes recipes) throws IllegalAccessException {
     RecordForm.configured(); // refuses an invalid setting before any call depends on it
+    RemovedSettings.refusalOfSwitches(System.getenv()).ifPresent(refusal -> {
+      throw new IllegalArgumentException(refusal);
+    });
     MethodHandles.lookup().ensureInitialized(HostService.class);
     MethodHandles.lookup().ensureInitialized(StandIns.class);
     KnownTypes types = new KnownTypes(options.getTypes(), recipes);

@@ -78,7 +78,7 @@ public final class HostSetup {
 
   private Journal openJournal() {
     Path directory = data.resolve("journal");
-    JournalOptions options = settings.formerLimits().applyTo(new JournalOptions(directory))
+    JournalOptions options = new JournalOptions(directory)
         .setSnapshotBytes(settings.whole(Setting.JOURNAL_SNAPSHOT_BYTES))
         .setSpillBytes(settings.whole(Setting.JOURNAL_SPILL_BYTES));
     try {
@@ -118,7 +118,7 @@ public final class HostSetup {
 
   /** The options of the host, with the limits of these settings. */
   HostOptions hostOptions(Settings now) {
-    ObjectLimits limits = now.formerLimits().applyTo(new ObjectLimits())
+    ObjectLimits limits = new ObjectLimits()
         .setParkedCalls(now.count(Setting.PARKED_CALLS)).setQueuedCalls(now.count(Setting.QUEUED_CALLS))
         .setIdempotencyMs(now.whole(Setting.IDEMPOTENCY)).setDurableBytes(now.count(Setting.DURABLE_BYTES));
     HostOptions options = new HostOptions();

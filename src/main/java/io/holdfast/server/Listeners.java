@@ -98,7 +98,7 @@ final class Listeners {
   }
 
   private Future<Void> openBridge(Endpoint at) {
-    return Bridge.start(host, settings.formerLimits().applyTo(bridgeOptions(at)))
+    return Bridge.start(host, bridgeOptions(at))
         .andThen(opened -> bridge = opened.result())
         .<Void>mapEmpty().recover(failure -> leftOut(Setting.BRIDGE, at, failure));
   }
@@ -109,7 +109,7 @@ final class Listeners {
         .setMd5(settings.flag(Setting.PYTHON_MD5)).setTemplates(templates)
         .setMessageBytes(settings.count(Setting.PYTHON_MESSAGE))
         .setConnections(settings.count(Setting.PYTHON_CONNECTIONS)).setGraceMs(settings.whole(Setting.PYTHON_GRACE));
-    return PythonEntrance.start(host, settings.formerLimits().applyTo(options))
+    return PythonEntrance.start(host, options)
         .andThen(opened -> python = opened.result())
         .<Void>mapEmpty().recover(failure -> leftOut(Setting.PYTHON, at, failure));
   }

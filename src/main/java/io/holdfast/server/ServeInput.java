@@ -156,14 +156,6 @@ public final class ServeInput {
         terminal.resolve(settings.text(Setting.DATA))));
     attempt(() -> Optional.of(OtherKeys.of(settings, terminal)));
     users = attempt(() -> Optional.ofNullable(settings.text(Setting.ACCESS_USERS)).map(this::openUsers));
-    warnOfTilde(settings.text(Setting.DATA));
-  }
-
-  private void warnOfTilde(String data) {
-    if (Terminal.beginsAtHome(data) && terminal.resolve(data).startsWith(terminal.directory().resolve("~"))) {
-      settings.warn(settings.source(Setting.DATA) + ": uses " + UsageException.shown(terminal.resolve(data))
-          + ", because a directory named ~ exists there; to use the home directory, stop the host and move the data");
-    }
   }
 
   private void readTls(TlsFiles files) {

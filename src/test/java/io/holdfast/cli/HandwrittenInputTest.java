@@ -73,19 +73,19 @@ class HandwrittenInputTest {
   @Test
   void wrongQuotesAreNamed() throws Exception {
     assertThat(check("""
-        {"limits": {"objects": "5000", "sessions": "many", "bridge": {"stallMs": "60000"}}, "inMemory": "true",
+        {"limits": {"objects": "5000", "sessions": "many", "bridge": {"connections": "600"}}, "inMemory": "true",
          "quotas": [{"names": "*", "items": "7"}], "data": 2024}
         """).err()).satisfiesExactlyInAnyOrder(
         line -> assertThat(line).contains("limits.objects").endsWith(", without quotes"),
         line -> assertThat(line).contains("limits.sessions").doesNotContain("quotes"),
-        line -> assertThat(line).contains("stallMs").endsWith(", without quotes"),
+        line -> assertThat(line).contains("connections").endsWith(", without quotes"),
         line -> assertThat(line).contains("inMemory").endsWith("use true or false, without quotes"),
         line -> assertThat(line).contains("quotas: items").endsWith(", without quotes"),
         line -> assertThat(line).contains("data").endsWith("use text, in double quotes"));
   }
 
   @Test
-  void aTildeIsTheHomeDirectoryUnlessAnEarlierVersionHasPutDataBelowIt() throws Exception {
+  void aTildeIsTheHomeDirectoryAndIsRefusedIfDataMayBeBelowADirectoryOfThatName() throws Exception {
     Path home = Files.createDirectory(directory.resolve("home"));
     Files.writeString(home.resolve("key"), "a key");
     Files.writeString(home.resolve("holdfast"), "no directory");
@@ -96,9 +96,13 @@ class HandwrittenInputTest {
         .contains("home/holdfast' is not a directory");
 
     Files.createDirectories(directory.resolve("~/holdfast"));
-    Ended ended = CommandRun.run(directory, environment, check);
-    assertThat(ended.code()).as("%s", ended).isZero();
-    assertThat(Portable.withSlashes(ended.onlyError())).contains("/~/holdfast'", "move the data");
+    for (String[] command : List.of(check, new String[] {"serve", "--config=~/h.json", "--authkey-file=~/key"},
+        new String[] {"journal", "inspect", "--data=~/holdfast"})) {
+      Ended ended = CommandRun.run(directory, environment, command);
+      assertThat(ended.code()).as("%s", ended).isEqualTo(2);
+      assertThat(Portable.withSlashes(ended.onlyError())).contains("may have your data", "write './~/holdfast'");
+    }
+    assertThat(CommandRun.run(directory, environment, "serve", "--check", "--data=./~/holdfast").code()).isZero();
   }
 
   private Ended checkPermissions(String permissions) throws Exception {
@@ -129,17 +133,24 @@ class HandwrittenInputTest {
   }
 
   @Test
-  void retiredSettingsAreWarnings() throws Exception {
+  void eachRemovedSettingIsRefusedWithItsStep() throws Exception {
     Ended ended = check("""
-        {"http": "127.0.0.1:0", "journal": {"shards": 4}, "access": {"reloadMs": 10}, "cluster": null}
+        {"http": "127.0.0.1:0", "journal": {"shards": 4}, "limits": {"bridge": {"stallMs": 10}}, "cluster": null,
+         "clusterHost": "10.0.0.1"}
         """);
-    assertThat(ended.code()).as("%s", ended).isZero();
-    assertThat(ended.err()).satisfiesExactly(line -> assertThat(line).contains("http.address"),
-        line -> assertThat(line).contains("journal.shards, access.reloadMs"));
+    assertThat(ended.code()).as("%s", ended).isEqualTo(2);
+    assertThat(ended.err()).allMatch(line -> line.contains("h.json: the setting ")).satisfiesExactly(
+        line -> assertThat(line).contains("http has been removed", "{\"address\""),
+        line -> assertThat(line).contains("journal.shards has been removed", "Delete it"),
+        line -> assertThat(line).contains("limits.bridge.stallMs has been removed", "Delete it"),
+        line -> assertThat(line).contains("cluster has been removed", "{\"address\""),
+        line -> assertThat(line).contains("clusterHost has been removed", "--cluster-host"));
+    assertThat(CommandRun.run(directory, Map.of(), "journal", "recover", "--shard=1", "--to", "7").onlyError())
+        .contains("--shard has been removed", "one log");
   }
 
   @Test
-  void optionsOfVersion01Work() throws Exception {
+  void aClusterWithoutALogIsToldHowToGetASecret() throws Exception {
     Files.copy(Path.of("cluster.xml"), directory.resolve("cluster.xml"));
     for (String[] options : new String[][] {{"--cluster", "cluster.xml"},
         {"--cluster-host", "127.0.0.1", "--cluster"}}) {
@@ -147,12 +158,9 @@ class HandwrittenInputTest {
       assertThat(ended.code()).as("%s", ended).isZero();
       assertThat(ended.err()).singleElement().asString().contains("--cluster HOST:PORT --cluster-config cluster.xml");
     }
-    assertThat(check("{\"cluster\": \"cluster.xml\"}").err()).singleElement().asString().contains("h.json: cluster");
+    assertThat(check("{\"cluster\": {\"address\": \"cluster.xml\"}}").err()).singleElement().asString()
+        .contains("h.json: cluster.address", "--cluster-config cluster.xml");
     assertThat(check("{}", "--cluster", "absent.xml").code()).isEqualTo(2);
-    assertThat(CommandRun.run(directory, Map.of(), "journal", "inspect", "--shard", "0").onlyError())
-        .contains("there is no journal");
-    assertThat(CommandRun.run(directory, Map.of(), "journal", "recover", "--shard", "1", "--to", "7").onlyError())
-        .contains("one log");
   }
 
   private String key(byte[] content) throws Exception {

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.Portable;
@@ -122,6 +123,12 @@ class OptionFilesTest {
   void onlyAPathKeepsItsBackslashes(String content, String words) throws IOException {
     Files.writeString(directory.resolve("paths"), content + "\r\n");
     assertThat(expanded("worker shop @paths")).isEqualTo("worker shop " + words.replace("<tab>", "\t"));
+  }
+
+  @Test
+  void aPathThatExistsWithItsBackslashesAsEscapesIsRefused() throws IOException {
+    Files.writeString(directory.resolve("paths"), "serve --data 'a\\156n'");
+    assertThatThrownBy(() -> expanded("@paths")).hasMessageContainingAll("'ann' exists", "rename that file");
   }
 
   @ParameterizedTest

@@ -85,12 +85,6 @@ public final class JournalCommand implements CliCommand {
         description = "The data directory of the host (default ./data).")
     List<String> data; // only an export takes several
 
-    @Option(names = "--shard", hidden = true, description = "The log. Version 0.1 could have several.")
-    private int shard;
-
-    @Option(names = "--shards", hidden = true, description = "The number of logs of version 0.1. It is ignored.")
-    private int shards;
-
     @Override
     public Future<Integer> run(Terminal terminal) {
       try {
@@ -122,10 +116,7 @@ public final class JournalCommand implements CliCommand {
       return journalIn(data(terminal));
     }
 
-    final Path journalIn(Path ofHost) {
-      if (shard != 0) { // to cut the only log at an index of another would lose data
-        throw UsageException.of("--shard", shard, "a journal has one log now; leave the option out");
-      }
+    static Path journalIn(Path ofHost) {
       return ofHost.resolve("journal");
     }
 

@@ -151,7 +151,7 @@ public final class ServeCommand implements CliCommand {
       description = "Find other hosts as this Hazelcast configuration says, for example on Kubernetes.")
   private String clusterConfig;
 
-  @Option(names = "--cluster-host", hidden = true, description = "Version 0.1 had it for --cluster FILE.")
+  @Option(names = "--cluster-host", hidden = true, description = "The address of this machine, for --cluster FILE.")
   private String clusterHost;
 
   @Option(names = "--check", description = "Read all settings and files, print every error, and start nothing.")
@@ -258,7 +258,7 @@ public final class ServeCommand implements CliCommand {
     settings.override(Setting.CLASSPATH, classpath, "--classpath");
     settings.override(Setting.CLUSTER, cluster, "--cluster");
     if (clusterHost != null) {
-      settings.formerClusterHost(clusterHost);
+      settings.clusterHost(clusterHost);
     }
     settings.override(Setting.CLUSTER_EVENT_BUS_PORT, clusterEventBusPort, "--cluster-event-bus-port");
     settings.override(Setting.CLUSTER_LOG_PORT, clusterLogPort, "--cluster-log-port");

@@ -30,22 +30,22 @@ public final class ClusterSettings {
 
   private final Settings settings;
   private final Endpoint address;
-  private final boolean former; // see FormerCluster
+  private final boolean hasNoLog; // see ClusterWithoutLog
   private final ClusterOptions options;
   private final List<String> warnings = new ArrayList<>();
 
   private ClusterSettings(Settings settings, Terminal terminal) {
     this.settings = settings;
-    former = settings.embedding().isEmpty() && FormerCluster.isOne(settings, terminal);
-    if (former) {
-      FormerCluster.convert(settings);
+    hasNoLog = settings.embedding().isEmpty() && ClusterWithoutLog.isOne(settings, terminal);
+    if (hasNoLog) {
+      ClusterWithoutLog.convert(settings);
     }
-    address = former ? new Endpoint(settings.formerClusterHost(), 0) // the file says the port
+    address = hasNoLog ? new Endpoint(settings.clusterHost(), 0) // the file says the port
         : Endpoint.connecting(settings.text(Setting.CLUSTER), settings.source(Setting.CLUSTER));
     String host = VoterForm.hasChosenAddress(settings) ? address.host()
         : Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
     try {
-      options = (former ? FormerHosts.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
+      options = (hasNoLog ? FormerHosts.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
           .setName(settings.text(Setting.CLUSTER_NAME));
     } catch (IllegalArgumentException tooShort) {
       throw UsageException.unusable(settings.source(Setting.CLUSTER_SECRET), settings.text(Setting.CLUSTER_SECRET),
@@ -174,7 +174,7 @@ public final class ClusterSettings {
       return;
     }
     String source = settings.source(Setting.CLUSTER_OTHER_SECRET);
-    if (former) {
+    if (hasNoLog) {
       throw new UsageException(source + ": " + NEEDS_CLUSTER);
     }
     try {
@@ -191,7 +191,7 @@ public final class ClusterSettings {
 
   /** Has hosts refuse each other if they would not accept the same clients, or the values of each other's. */
   public void check(SharedKeys keys) {
-    if (former) { // then each host could have a key of its own
+    if (hasNoLog) { // then each host could have a key of its own
       return;
     }
     options.addAcceptingCheck("authkey", keys.admitting().stream().map(HexFormat.of()::formatHex).toList());
@@ -201,7 +201,7 @@ public final class ClusterSettings {
   /** What a host waits for that has not started yet. */
   public String awaited(ClusterStatus status) {
     int present = (int) status.hosts().stream().filter(ClusterHost::present).count();
-    if (former) {
+    if (hasNoLog) {
       return "waiting until the other members of the cluster have answered…";
     } else if (status.hosts().stream().anyMatch(ClusterHost::voter)) {
       return !status.available() ? status.summary()
@@ -234,7 +234,7 @@ public final class ClusterSettings {
 
   /** Whether the hosts of this cluster keep their objects in memory, whatever the other settings say. */
   public boolean hasNoJournal() {
-    return former;
+    return hasNoLog;
   }
 
   /** How many hosts begin a new cluster; 0 if this host waits for an existing one. */

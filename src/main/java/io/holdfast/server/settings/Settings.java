@@ -23,8 +23,7 @@ public final class Settings {
   private final Map<Setting, String> sources = new EnumMap<>(Setting.class);
   private final List<UsageException> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-  private final FormerLimits formerLimits = new FormerLimits();
-  private String formerClusterHost = "127.0.0.1";
+  private String clusterHost = "127.0.0.1";
   private Embedding embedding; // null in serve
 
   /**
@@ -98,17 +97,13 @@ public final class Settings {
     warnings.add(line);
   }
 
-  /** The address of this machine that version 0.1 gave beside {@code --cluster FILE}. */
-  String formerClusterHost() {
-    return formerClusterHost;
+  /** The address of this machine in a {@link ClusterWithoutLog}. */
+  String clusterHost() {
+    return clusterHost;
   }
 
-  public void formerClusterHost(String host) {
-    formerClusterHost = host;
-  }
-
-  public FormerLimits formerLimits() {
-    return formerLimits;
+  public void clusterHost(String host) {
+    clusterHost = host;
   }
 
   public List<String> warnings() {

@@ -1,6 +1,7 @@
 package io.holdfast.server.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.system.RemovedSettings;
 import io.holdfast.value.BadJson;
 import io.holdfast.value.HandwrittenJson;
 import java.io.IOException;
@@ -17,14 +18,12 @@ final class SettingsFile {
   private static final int MAX_BYTES = 1 << 20;
 
   private final Settings settings;
-  private final FormerSettings former;
   private final String shown;
 
   /** @param shown the file as the user named it */
   SettingsFile(Settings settings, String shown) {
     this.settings = settings;
     this.shown = shown;
-    former = new FormerSettings(settings, shown);
   }
 
   void read(Path file) {
@@ -34,7 +33,6 @@ final class SettingsFile {
   void read(Supplier<byte[]> content) {
     try {
       readObject(parse(content.get()), "");
-      former.warn();
     } catch (UsageException unreadable) {
       settings.problem(unreadable);
     }
@@ -81,10 +79,11 @@ final class SettingsFile {
 
   private void readEntry(String key, JsonNode value, String prefix) {
     Optional<Setting> setting = Arrays.stream(Setting.values()).filter(one -> one.key().equals(key)).findFirst();
+    Optional<String> removed = value.isObject() ? Optional.empty() : RemovedSettings.refusalOf(key);
     if (setting.isPresent()) {
       settings.put(setting.get(), read(setting.get(), value, shown + ": " + key), shown + ": " + key);
-    } else if (former.take(key, value)) {
-      return;
+    } else if (removed.isPresent()) {
+      throw new UsageException(shown + ": " + removed.get());
     } else if (Arrays.stream(Setting.values()).anyMatch(one -> one.key().startsWith(key + "."))) {
       if (!value.isObject()) {
         throw UsageException.of(shown + ": " + key, value, "use an object with " + keysBelow(key + "."));

@@ -55,19 +55,20 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
 
   /**
    * A leading {@code ~} is the home directory: no shell expands it in a file of settings, or behind {@code --data=}.
-   * Version 0.2 made a directory of that name, and what is there is still found.
+   *
+   * @throws UsageException if the path also exists below a directory named {@code ~}, which may have the user's data
    */
   public Path resolve(String path) {
     Path literal = directory.resolve(path).normalize();
-    if (!beginsAtHome(path) || Files.exists(literal)) {
+    if (!path.equals("~") && !path.startsWith("~/")) {
       return literal;
+    } else if (Files.exists(literal)) {
+      throw new UsageException(UsageException.shown(path) + " means the home directory, but "
+          + UsageException.shown(literal) + " exists and may have your data; move it to the home directory, or write "
+          + UsageException.shown("./" + path));
     }
     String home = environment.getOrDefault("HOME", "");
     return directory.resolve((home.isEmpty() ? System.getProperty("user.home") : home) + path.substring(1)).normalize();
-  }
-
-  public static boolean beginsAtHome(String path) {
-    return path.equals("~") || path.startsWith("~/");
   }
 
   /** The path of the Python 3 on the PATH. */

@@ -4,12 +4,11 @@ import io.holdfast.host.FormerHosts;
 import java.nio.file.Files;
 
 /**
- * The cluster of version 0.1: {@code --cluster cluster.xml}. That file said how hosts find each other, and there was no
- * secret and no journal. Such a start still makes that kind of cluster, see {@link FormerHosts}. As before, whoever
- * reaches the ports can join, so the start says how to give the cluster a secret.
+ * The cluster of {@code --cluster cluster.xml}. That file says how hosts find each other, and there is no secret and no
+ * journal, see {@link FormerHosts}. Whoever reaches the ports can join, so the start says how to add a secret.
  */
-final class FormerCluster {
-  private FormerCluster() {
+final class ClusterWithoutLog {
+  private ClusterWithoutLog() {
   }
 
   /** Whether the setting names a file instead of an address. */
@@ -19,7 +18,7 @@ final class FormerCluster {
         && (cluster.endsWith(".xml") || Files.isRegularFile(terminal.resolve(cluster)));
   }
 
-  /** Replaces the setting by those that mean the same today. */
+  /** Replaces the setting by those that mean the same. */
   static void convert(Settings settings) {
     String file = settings.text(Setting.CLUSTER);
     String source = settings.source(Setting.CLUSTER);
