@@ -6,8 +6,6 @@ import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayDeque;
@@ -164,18 +162,10 @@ final class OptionFiles {
   private Optional<SavedText> read(String file) {
     try (InputStream in = Files.newInputStream(terminal.directory().resolve(file))) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(text(bytes));
+      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(SavedText.of(bytes));
     } catch (IOException | InvalidPathException noFile) {
       return Optional.empty();
     }
-  }
-
-  /** On Windows, Java 17 has the system's code page as its default, in which such files have always been read. */
-  private static SavedText text(byte[] bytes) {
-    SavedText saved = SavedText.of(bytes);
-    SavedText local = saved.isWhole() || !saved.charset().equals(StandardCharsets.UTF_8) ? saved
-        : SavedText.of(bytes, Charset.defaultCharset());
-    return local.isWhole() ? local : saved;
   }
 
   /** Only the words count: a comment may be in any encoding, and so may a file that turns out to hold no options. */

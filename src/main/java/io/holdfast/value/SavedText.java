@@ -24,7 +24,7 @@ public record SavedText(String text, Charset charset, boolean isWhole) {
     return of(content, isWide(content) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
   }
 
-  public static SavedText of(byte[] content, Charset charset) {
+  static SavedText of(byte[] content, Charset charset) {
     byte[] bytes = withoutMark(content);
     String text = new String(bytes, charset);
     return new SavedText(text, charset, !text.contains(LOST) || fits(bytes, charset));
