@@ -1,6 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.system.Hashes;
 import io.holdfast.system.PerClass;
 import io.holdfast.system.UsedMembers;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.net.URL;
 import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Queue;
@@ -25,7 +25,7 @@ final class CodeFingerprint {
   private static final ClassValue<Long> OF_CLASS = new PerClass<>(actor -> {
     try {
       return hash(actor);
-    } catch (IOException | IndexOutOfBoundsException | NoSuchAlgorithmException unreadable) {
+    } catch (IOException | IndexOutOfBoundsException unreadable) {
       return null;
     }
   });
@@ -38,7 +38,7 @@ final class CodeFingerprint {
     return OF_CLASS.get(actor);
   }
 
-  private static Long hash(Class<?> actor) throws IOException, NoSuchAlgorithmException {
+  private static Long hash(Class<?> actor) throws IOException {
     Queue<String> open = new ArrayDeque<>();
     Set<String> roots = new HashSet<>();
     for (Class<?> each = actor; each != Actor.class; each = each.getSuperclass()) {
@@ -51,7 +51,7 @@ final class CodeFingerprint {
       roots.add(rootOf(file, name));
     }
     Set<String> seen = new HashSet<>(open);
-    MessageDigest digest = MessageDigest.getInstance("SHA-256");
+    MessageDigest digest = Hashes.digest("SHA-256");
     for (int hashed = 0; hashed < MOST_CLASSES && !open.isEmpty();) {
       String name = open.remove();
       URL file = actor.getResource("/" + name + ".class");
