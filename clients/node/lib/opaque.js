@@ -14,7 +14,7 @@ const sources = new WeakMap();
 
 /**
  * A value that JavaScript has no type for, such as a UUID or an instance of a Python class. It is written back as it
- * came. It has no toJSON(), because released programs may read `json` in the output of JSON.stringify().
+ * came. It has no toJSON(), because programs may read `json` in the output of JSON.stringify().
  */
 class Opaque {
   /** @param {object} json with its tag */

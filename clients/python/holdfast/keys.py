@@ -57,7 +57,7 @@ def key_of_private_host(salt: bytes = b"") -> bytes:
 
 
 def key_for(addresses: Sequence[Tuple[str, int]], given: bytes) -> bytes:
-    """Up to 0.8, the program's key was that of all its private hosts, so it still stands for theirs."""
+    """The program's own key stands for that of each of its private hosts."""
     own = private_keys.get(addresses[0])
     return own if own is not None and hmac.compare_digest(given, key_of_program()) else given
 

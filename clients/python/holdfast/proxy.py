@@ -233,7 +233,7 @@ class Proxy:
         if _is_spawning():  # the child lacks what the program has registered while it ran
             return _opened, (*parts, "", {typeid: each for typeid, each in proxy_types_of(self._line).items()
                                           if can_be_pickled(each)}, adapters)
-        # Earlier versions cannot open a pickle that names its connection, so it does that only if it has to.
+        # The pickle names its connection only if that is not the usual one.
         usual = _lines_to(settings)[:1]
         return _opened, (*parts, self._line.ident) if usual and usual[0].ident != self._line.ident else parts
 

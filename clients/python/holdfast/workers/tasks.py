@@ -150,7 +150,7 @@ class Preparation:
             parts = Parts((initializer, initargs, function, args, named))
             code = self.code(tuple(parts.things))
             function, args, named = alias.sent_in_parts, (code, number, parts.data.getvalue(), parts.proxies), {}
-        elif self.dumps and (is_of_program(inner) or is_of_program(initializer)):  # earlier workers know only this
+        elif self.dumps and (is_of_program(inner) or is_of_program(initializer)):
             code = self.code((initializer, inner))
             function, args, named = alias.sent, (code, number, initargs, chunk, rest, named), {}
         elif self.first:

@@ -51,11 +51,6 @@ public final class UnsetNotes {
     return shown == items ? value : value instanceof ListValue ? new ListValue(shown) : new TupleValue(shown);
   }
 
-  /** Returns the names in the note of this record. */
-  public static List<Value> unsetIn(DictValue record) {
-    return record.entries().entrySet().stream().flatMap(each -> namesIn(each).stream()).<Value>map(Value::of).toList();
-  }
-
   /** Takes a field that was edited off the note of its record. */
   public static void forget(Map<Value, Value> record, Value field) {
     record.entrySet().stream().filter(each -> !namesIn(each).isEmpty()).findFirst().ifPresent(note -> {

@@ -13,7 +13,7 @@ public enum Severity {
   BREAK("would break", ""),
   /** It looks like a mistake, but may be meant. */
   WARNING("may be misread", "warning: "),
-  /** Only a person can tell whether it is a mistake. Hosts never send it, because version 0.6 could not read it. */
+  /** Only a person can tell whether it is a mistake. Hosts never send it. */
   CAUTION("may be misread", "caution: "),
   NOTE("would be ignored", "note: "),
   UNCHECKED("could not be checked", "not checked: ");

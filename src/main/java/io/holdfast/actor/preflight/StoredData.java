@@ -19,7 +19,6 @@ public interface StoredData {
   record SchedulePage(List<String> names, Optional<String> next) {
   }
 
-  /** Fails with {@code NoSuchOperation} at a host of version 0.4. */
   Future<ActorSchemas> schemas(String type);
 
   /** Fails with {@code NoSuchObject} if the type is unknown. */
@@ -27,7 +26,7 @@ public interface StoredData {
 
   Future<EntryPage> entries(String actor, String name, Optional<Value> after);
 
-  /** The calls that the code of these types will read. A host of version 0.4 gives only those that have been tried. */
+  /** The calls that the code of these types will read. */
   Future<StoredCallPage> calls(List<String> types, String after);
 
   /** A kit has no schedules. */

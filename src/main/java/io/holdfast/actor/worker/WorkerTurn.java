@@ -413,7 +413,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       }
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
       home.stateIsUnfit(unfit == null || verdictOfDecline(outcome).declines(ActorVerdict.CALL) ? null : unfit);
-      Optional<String> unreadable = outcome.lacks().flatMap(any -> verdictOfDecline(outcome).unreadable());
+      Optional<String> unreadable = outcome.lacks().flatMap(verdictOfDecline(outcome)::whyUnreadable);
       if (unreadable.isPresent() && activation.isContinuation()) {
         home.run(() -> result.tryFail(UnreadableResults.declined(home, activation, unreadable.get())));
         return;

@@ -42,7 +42,7 @@ final class OwnExceptions {
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   /**
-   * Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which released programs catch. The name
+   * Without {@code throwsAll}, an undeclared exception stays a {@link Failed}, which programs catch. The name
    * of the class then also replaces a null message, because those programs may use a message unchecked.
    */
   OwnExceptions(Class<?> view, boolean throwsAll, NamedExceptions ofClient) {
@@ -108,7 +108,7 @@ final class OwnExceptions {
         && method.getReturnType().isAssignableFrom(CompletableFuture.class) && method.getReturnType() != Object.class;
   }
 
-  /** Released programs catch {@link Failed} unless a constructor can make a class that the method allows. */
+  /** Programs catch {@link Failed} unless a constructor can make a class that the method allows. */
   private boolean staysFailed(Failed failure, List<Class<?>> allowed) {
     return !throwsAll && allowed.stream().filter(each -> namesOf(failure).contains(each.getName()))
         .allMatch(each -> ExceptionCopy.constructed(each, failure, false) == null);
@@ -133,7 +133,7 @@ final class OwnExceptions {
     return copy != null && copy.missing().isEmpty();
   }
 
-  /** Released programs catch its class, so it is thrown all the same. */
+  /** Programs catch its class, so it is thrown all the same. */
   private Throwable warnUnlessLoggable(Throwable copy) {
     String type = copy.getClass().getName();
     if (!ExceptionCopy.canBeLogged(copy) && warnings.size() < MOST && warnings.add(type)) {

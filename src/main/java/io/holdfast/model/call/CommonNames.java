@@ -107,7 +107,7 @@ public final class CommonNames {
     OperationModel own = type.find(CANCEL);
     if (own != null && !own.isInternal() && given.name(0) == null && own.accepts(given)) {
       throw new BadArguments("no call with this number is waiting, and " + type.name() + ".cancel did not run. To call "
-          + "that method with one whole number, use a proxy of version 0.7 or later, pass the argument by name, or "
+          + "that method with one whole number, use a proxy, pass the argument by name, or "
           + "send \"overload\":\"*\" with the call");
     }
   }

@@ -3,6 +3,8 @@ package io.holdfast.types.pool;
 import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -28,6 +30,7 @@ public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty
   public static final String CALL = "call";
   public static final String ACTOR = "actor";
   public static final String TYPE = "type";
+  private static final Pattern UNREADABLE = Pattern.compile("(?s)code that can read these arguments \\((.*?)\\)?");
   /** Of an error without a verdict, which means nothing special. */
   public static final ActorVerdict NONE = with(Optional.empty(), Optional.empty());
 
@@ -43,6 +46,11 @@ public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty
   private static ActorVerdict with(Optional<String> unfit, Optional<DictValue> attributes) {
     return new ActorVerdict(unfit, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), attributes,
         Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** A worker that does not send {@code unreadable} says the same in the words of what it lacks. */
+  public Optional<String> whyUnreadable(String lacks) {
+    return unreadable.or(() -> Optional.of(UNREADABLE.matcher(lacks)).filter(Matcher::matches).map(it -> it.group(1)));
   }
 
   public boolean declines(String what) {
