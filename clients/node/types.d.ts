@@ -2027,29 +2027,29 @@ export interface Host {
   overview(): Promise<{ time: number; node: string; rates: { calls: number; failures: number; waiting: number };
       stuck: ({ reason: 'deadlock' | 'perhaps_deadlock' | 'silent_holder' | 'no_taker' | 'full' | 'dead_letters' |
       'missing_party' | 'refuses_writes'; objects: string[]; clients: string[]; text: string; since_ms: number; waits:
-      number })[]; held: ({ name: string; type: string; state: 'stuck' | 'busy' | 'held' | 'calm'; who: { holders: ({
-      client: string; name: string; holder: string; kind: string; shares: number; held_ms: number; lease_left_ms: number
-      | null; token: number | null; silent_ms: number | null })[]; held: number; waiting: ({ place: number; client:
-      string; name: string; holder: string; operation: string; blocked: boolean; waited_ms: number; left_ms: number |
-      null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string; type: string; state: 'stuck' | 'busy'
-      | 'held' | 'calm'; items: number; leased: number; dead: number; max: number; takers: number; putters: number;
-      in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[]; clients: ({ client: string; name:
-      string; language: string; address: string; user: string; node: string; one_task: boolean; connected_ms: number;
-      silent_ms: number; holds: number; waits: number; calls: number; worker?: { name: string; offers: string[]; more:
-      number; connections: number } | null })[]; clients_total: number; nodes: ({ id: string; address: string; owner:
-      boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately: ({ ago_ms: number; text: string
-      })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota: string; objects: { used: number;
-      limit: number | null }; items: { used: number; limit: number | null }; bytes: { used: number; limit: number | null
-      } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk: number; waiting: number; delay: {
-      ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } | null;
-      kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
-      string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
-      text: string } | null; rate_limited?: number | null })[]; warnings: string[]; versions?: { version: number;
-      downgraded: boolean; other_states: number; other_entries: number } | null; indexes?: ({ paths: string[]; percent:
-      number })[] | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string;
-      count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups?: ({ archive: string;
-      age_ms: number | null; every_ms: number; silent_ms: number; problem: string; late_ms: number })[] | null; pauses?:
-      ({ name: string; since_ms: number; text: string })[] | null }>;
+      number; kind: string })[]; held: ({ name: string; type: string; state: 'stuck' | 'busy' | 'held' | 'calm'; who: {
+      holders: ({ client: string; name: string; holder: string; kind: string; shares: number; held_ms: number;
+      lease_left_ms: number | null; token: number | null; silent_ms: number | null })[]; held: number; waiting: ({
+      place: number; client: string; name: string; holder: string; operation: string; blocked: boolean; waited_ms:
+      number; left_ms: number | null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string; type:
+      string; state: 'stuck' | 'busy' | 'held' | 'calm'; items: number; leased: number; dead: number; max: number;
+      takers: number; putters: number; in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[];
+      clients: ({ client: string; name: string; language: string; address: string; user: string; node: string; one_task:
+      boolean; connected_ms: number; silent_ms: number; holds: number; waits: number; calls: number; worker?: { name:
+      string; offers: string[]; more: number; connections: number } | null })[]; clients_total: number; nodes: ({ id:
+      string; address: string; owner: boolean; lag_ms: number; memory: number; ready: boolean; why: string })[]; lately:
+      ({ ago_ms: number; text: string })[]; thresholds: { deadlock_ms: number; silent_ms: number }; quotas: ({ quota:
+      string; objects: { used: number; limit: number | null }; items: { used: number; limit: number | null }; bytes: {
+      used: number; limit: number | null } })[]; actors: ({ type: string; actors: number; loaded: number; on_disk:
+      number; waiting: number; delay: { ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms:
+      number; text: string } | null; kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits:
+      number })[]; tasks: ({ name: string; running: number; waiting: number; retrying: number; failed_attempts: number;
+      last_error: { ago_ms: number; text: string } | null; rate_limited?: number | null })[]; warnings: string[];
+      versions?: { version: number; downgraded: boolean; other_states: number; other_entries: number } | null; indexes?:
+      ({ paths: string[]; percent: number })[] | null })[]; losses: ({ object: string; type: string; outcome: 'dropped'
+      | 'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null;
+      backups?: ({ archive: string; age_ms: number | null; every_ms: number; silent_ms: number; problem: string;
+      late_ms: number })[] | null; pauses?: ({ name: string; since_ms: number; text: string })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

@@ -3,6 +3,7 @@ package io.holdfast.http;
 import io.holdfast.access.NamePattern;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.overview.Who;
@@ -59,9 +60,12 @@ final class MetricsPage implements AutoCloseable {
     quotaLimit = MultiGauge.builder("holdfast.quota.limit").description("What the objects of a quota may have")
         .register(registry);
     host.metrics().bindTo(registry);
-    for (Overview.Reason reason : Overview.Reason.values()) {
-      Gauge.builder("holdfast.stuck", () -> stuck(reason)).tag("reason", reason.name().toLowerCase(Locale.ROOT))
-          .description("What does not get on, in the whole cluster").register(registry);
+    for (Finding kind : Finding.values()) {
+      for (Overview.Reason reason : kind.reasons) {
+        Gauge.builder("holdfast.stuck", () -> stuck(kind, reason)).tag("kind", kind.key())
+            .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+            .description("What does not get on, in the whole cluster").register(registry);
+      }
     }
     Gauge.builder("holdfast.oldest.wait.seconds", this::oldestWaitSeconds)
         .description("How long the first caller has waited for somebody to let go, in the whole cluster")
@@ -81,9 +85,10 @@ final class MetricsPage implements AutoCloseable {
     new FileDescriptorMetrics().bindTo(registry);
   }
 
-  private Number stuck(Overview.Reason reason) {
+  private Number stuck(Finding kind, Overview.Reason reason) {
     Overview known = overview;
-    return known == null ? Double.NaN : known.stuck().stream().filter(one -> one.reason() == reason).count();
+    return known == null ? Double.NaN
+        : known.stuck().stream().filter(one -> one.reason() == reason && Finding.of(one) == kind).count();
   }
 
   private Number oldestWaitSeconds() {

@@ -3,7 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Call;
 import io.holdfast.model.plain.PlainMethod;
-import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Stuck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -135,7 +135,7 @@ public final class MethodThreads {
     if (sinceMs < STUCK_MS || !run.hasWaited() || turns.calls().findAny().isEmpty()) {
       return Optional.empty();
     }
-    return unsafeField.map(field -> new Stuck(Reason.SILENT_HOLDER, List.of(name), List.of(), "Its method "
+    return unsafeField.map(field -> Finding.METHOD_WAITS.with(List.of(name), List.of(), "Its method "
         + run.call.operation() + " waits, and other calls wait behind it. They run one at a time, because "
         + field + " may not be safe for threads. If the method waits for one of them, make the class thread-safe, and "
         + "give \"*\" as the method to expose.", sinceMs, (int) turns.calls().count()));

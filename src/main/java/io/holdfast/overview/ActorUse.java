@@ -46,13 +46,18 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     public static final long STUCK_MS = 30_000;
 
     @ApiStatus.Internal
+    public static Stall of(Overview.Stuck call) {
+      return new Stall(call.objects().get(0), call.sinceMs(), call.text(), call.waits());
+    }
+
+    @ApiStatus.Internal
     public boolean isStuck(Overview.Thresholds thresholds) {
       return sinceMs >= Math.min(thresholds.silentMs(), STUCK_MS);
     }
 
     @ApiStatus.Internal
     public Overview.Stuck asFinding() {
-      return new Overview.Stuck(Overview.Reason.SILENT_HOLDER, List.of(actor), List.of(), text, sinceMs, waits);
+      return Finding.ACTOR_HANGS.with(List.of(actor), List.of(), text, sinceMs, waits);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.holdfast.overview;
 
-import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,7 +69,7 @@ public record ActorWait(String waiter, String holder, String actor, String opera
     Collections.rotate(cycle, -cycle.indexOf(Collections.min(cycle, Comparator.comparing(ActorWait::actor))));
     String who = IntStream.range(0, Math.min(size, MOST_NAMED)).mapToObj(i -> cycle.get(i).actor + " waits in "
         + cycle.get(i).operation + " for " + cycle.get((i + 1) % size).actor).collect(Collectors.joining("; "));
-    return new Stuck(Reason.DEADLOCK, cycle.stream().limit(MOST_NAMED).map(ActorWait::actor).toList(), List.of(),
+    return Finding.DEADLOCK.with(cycle.stream().limit(MOST_NAMED).map(ActorWait::actor).toList(), List.of(),
         "Deadlock. " + who + (size > MOST_NAMED ? "; and so on" : "") + ". 'holdfast abort' with one of these actors "
             + "ends it. Let one of them use request in place of ask.",
         cycle.stream().mapToLong(ActorWait::waitedMs).min().orElseThrow(), size);

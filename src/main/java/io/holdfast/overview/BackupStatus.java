@@ -18,7 +18,6 @@ public record BackupStatus(String archive, Optional<Long> ageMs, long everyMs, l
   /** A problem begins with this if the backup itself has succeeded. */
   @ApiStatus.Internal
   public static final String OF_EXPIRY = "Expiry of backups: ";
-  static final String BEGINNING = "Backup to ";
 
   /** Returns true if old backups cannot be deleted, or if a shorter time to keep them is about to take effect. */
   @ApiStatus.Internal
@@ -28,7 +27,7 @@ public record BackupStatus(String archive, Optional<Long> ageMs, long everyMs, l
 
   /** Says it in a sentence, with what to do if a backup is late. */
   public String text() {
-    String last = BEGINNING + archive + ": " + ageMs.map(age -> "the last good one is " + Ages.text(age) + " old")
+    String last = "Backup to " + archive + ": " + ageMs.map(age -> "the last good one is " + Ages.text(age) + " old")
         .orElse("none has succeeded yet");
     if (!problem.isEmpty() && !hasExpiryProblem()) {
       return last + ". The latest attempt failed " + Ages.text(silentMs) + " ago: " + problem;

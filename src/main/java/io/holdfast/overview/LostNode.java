@@ -1,6 +1,5 @@
 package io.holdfast.overview;
 
-import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,7 +41,7 @@ public record LostNode(String address, long agoMs, List<String> objects, int tot
     return reports.collect(Collectors.groupingBy(LostNode::address, TreeMap::new, Collectors.toList())).values()
         .stream().flatMap(all -> current(all).reduce(LostNode::plus).stream())
         .sorted(Comparator.comparingLong(LostNode::agoMs).reversed())
-        .map(node -> new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), node.text(), node.agoMs, 0));
+        .map(node -> Finding.NODE_LEFT.with(List.of(), List.of(), node.text(), node.agoMs, 0));
   }
 
   /** Whether the finding is that of the node with which the object was lost. {@code losses.js} decides alike. */

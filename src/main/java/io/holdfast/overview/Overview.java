@@ -2,6 +2,7 @@ package io.holdfast.overview;
 
 import io.holdfast.model.marks.AbsentIfEmpty;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -102,20 +103,22 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * @param text says it in a sentence
    * @param sinceMs how long it has been so
    * @param waits how many calls wait because of it
+   * @param kind its label in lower case with underscores, such as {@code node_left}. Several kinds share a reason, and
+   *     a later host may have further kinds
    */
-  public record Stuck(Reason reason, List<String> objects, List<String> clients, String text, long sinceMs, int waits) {
+  public record Stuck(Reason reason, List<String> objects, List<String> clients, String text, long sinceMs, int waits,
+      String kind) {
 
-    /** A problem of a host's files. It has the reason of other failures, because released clients know no more. */
-    @ApiStatus.Internal
-    public static Stuck ofDisk(Node host, String problem) {
-      return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(),
-          "Disk of host " + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
+    /** A host that tells no kind means the one that is named after the reason. */
+    public Stuck {
+      kind = kind == null ? reason.name().toLowerCase(Locale.ROOT) : kind;
     }
 
-    /** A backup that is late. It has the same reason. */
+    /** A problem of a host's files. */
     @ApiStatus.Internal
-    public static Stuck ofBackup(BackupStatus backup) {
-      return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.text(), backup.lateMs(), 0);
+    public static Stuck ofDisk(Node host, String problem) {
+      return Finding.DISK.with(List.of(), List.of(),
+          "Disk of host " + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
     }
 
     /** The text, after the name of the object if it does not have that itself. */

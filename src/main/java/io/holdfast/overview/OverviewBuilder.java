@@ -48,13 +48,13 @@ public final class OverviewBuilder {
         .forEach(stuck::add);
     for (NodeView view : views) {
       if (!view.node().ready()) {
-        stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), "Host " + (view.node().address().isEmpty()
+        stuck.add(Finding.REFUSES_WRITES.with(List.of(), List.of(), "Host " + (view.node().address().isEmpty()
             ? view.node().id() : view.node().address()) + " refuses calls that write: " + view.node().why(), 0, 0));
       }
       stuck.addAll(view.largest());
     }
     views.stream().flatMap(view -> view.problems().stream()).distinct()
-        .forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
+        .forEach(text -> stuck.add(Finding.NO_CLASS.with(List.of(), List.of(), text, 0, 0)));
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
     stuck.addAll(ActorWait.deadlocks(views.stream().flatMap(view -> view.actorWaits().stream())
         .filter(wait -> wait.waitedMs() >= thresholds.deadlockMs())));
@@ -62,16 +62,17 @@ public final class OverviewBuilder {
         .toList();
     losses.stream().filter(loss -> !loss.what().equals(LostNode.WHAT)) // a lost node is one finding, for all objects
         .filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS)
-        .forEach(loss -> stuck.add(
-            new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
+        .forEach(loss -> stuck.add((loss.outcome() == Loss.Outcome.DROPPED ? Finding.DROPPED : Finding.FAILED)
+            .with(List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
     // a host that was away has an old report
     backups = List.copyOf(views.stream().flatMap(view -> view.backups().stream())
         .collect(Collectors.toMap(BackupStatus::archive, backup -> backup,
             BinaryOperator.minBy(Comparator.comparing((BackupStatus one) -> one.ageMs().orElse(Long.MAX_VALUE))),
             TreeMap::new)).values());
-    backups.stream().filter(backup -> backup.lateMs() > 0).map(Stuck::ofBackup).forEach(stuck::add);
+    backups.stream().filter(backup -> backup.lateMs() > 0).forEach(backup ->
+        stuck.add(Finding.BACKUP_LATE.with(List.of(), List.of(), backup.text(), backup.lateMs(), 0)));
     backups.stream().filter(BackupStatus::hasExpiryProblem)
-        .forEach(backup -> stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.problem(), 0, 0)));
+        .forEach(backup -> stuck.add(Finding.BACKUP_EXPIRY.with(List.of(), List.of(), backup.problem(), 0, 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
     mergeOldExceptions();
@@ -122,10 +123,10 @@ public final class OverviewBuilder {
   private void findStuck(ActorUse type) {
     type.stalls().stream().filter(stall -> stall.isStuck(thresholds)).forEach(stall -> stuck.add(stall.asFinding()));
     type.delay().filter(delay -> ActorDelays.isStuck(delay, thresholds)).ifPresent(delay ->
-        stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
+        stuck.add(Finding.ACTORS_WAIT.with(List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
     type.lastFailure().filter(failure -> failure.agoMs() < FAILURE_IS_NEW_MS).ifPresent(failure ->
-        stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), failures(type) + failure.text(),
+        stuck.add(Finding.ACTORS_FAILED.with(List.of(), List.of(), failures(type) + failure.text(),
             failure.agoMs(), 0)));
   }
 

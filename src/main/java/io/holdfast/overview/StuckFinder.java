@@ -1,6 +1,5 @@
 package io.holdfast.overview;
 
-import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ final class StuckFinder {
     String sentences = listed(cycle.clients().stream().limit(MOST_NAMED + 1).map(client -> label(client) + " holds "
         + names(cycle, client, true) + " and waits for " + names(cycle, client, false)).toList(), "; ",
         cycle.clients().size());
-    found.add(new Stuck(certain ? Reason.DEADLOCK : Reason.PERHAPS_DEADLOCK,
+    found.add((certain ? Finding.DEADLOCK : Finding.PERHAPS_DEADLOCK).with(
         cycle.objects().stream().map(InUse::name).toList(), cycle.clients(),
         (certain ? "Deadlock. " : "Perhaps a deadlock. ") + sentences + ".", sinceMs,
         cycle.objects().stream().mapToInt(object -> object.who().waits()).sum()));
@@ -88,17 +87,17 @@ final class StuckFinder {
       queue(object, queue);
     } else if (use instanceof Use.Pool pool && pool.unfit().filter(this::isLong).isPresent()) {
       Use.Unfit unfit = pool.unfit().get();
-      found.add(new Stuck(Reason.NO_TAKER, List.of(object.name()), List.of(), unfit.calls()
+      found.add(Finding.NO_TAKER.with(List.of(object.name()), List.of(), unfit.calls()
           + (unfit.calls() == 1 ? " call waits" : " calls wait") + " for a worker that has " + unfit.lacks()
           + ". Start one where that is installed.", unfit.sinceMs(), (int) unfit.calls()));
     } else if (use instanceof Use.Pool pool && pool.waiting() > 0 && object.stillMs() >= thresholds.silentMs()) {
-      found.add(new Stuck(Reason.NO_TAKER, List.of(object.name()), List.of(), "Calls that wait for a worker: "
+      found.add(Finding.NO_TAKER.with(List.of(object.name()), List.of(), "Calls that wait for a worker: "
           + pool.waiting() + ". Calls that occupy the workers: " + pool.running() + ". None has ended for "
           + Ages.text(object.stillMs()) + ".", object.stillMs(), (int) pool.waiting()));
     } else if (use instanceof Use.Meeting meeting && meeting.missing() > 0 && object.stillMs() >= thresholds.silentMs()
         && waiting.stream().anyMatch(this::isLong)) {
       long there = meeting.parties() - meeting.missing();
-      add(Reason.MISSING_PARTY, object, List.of(), there + " of " + meeting.parties() + (there == 1 ? " is" : " are")
+      add(Finding.MISSING_PARTY, object, List.of(), there + " of " + meeting.parties() + (there == 1 ? " is" : " are")
           + " there; nobody has come for " + Ages.text(object.stillMs()) + ".", object.stillMs());
     }
   }
@@ -112,8 +111,8 @@ final class StuckFinder {
     return unfit.sinceMs() >= thresholds.deadlockMs();
   }
 
-  private void add(Reason reason, InUse object, List<String> causes, String text, long sinceMs) {
-    found.add(new Stuck(reason, List.of(object.name()), causes, text, sinceMs, object.who().waits()));
+  private void add(Finding kind, InUse object, List<String> causes, String text, long sinceMs) {
+    found.add(kind.with(List.of(object.name()), causes, text, sinceMs, object.who().waits()));
   }
 
   private void holders(InUse object, long waitedMs) {
@@ -123,7 +122,7 @@ final class StuckFinder {
     }
     List<String> causes = silent.stream().map(Who.Holds::client).filter(id -> !id.isEmpty()).distinct().toList();
     long silentMs = silent.stream().mapToLong(this::silentMs).min().orElseThrow();
-    add(Reason.SILENT_HOLDER, object, causes, causes.isEmpty()
+    add(Finding.SILENT_HOLDER, object, causes, causes.isEmpty()
         ? "It has been locked since before the host started, and nobody has released it."
         : listed(causes.stream().map(this::label).toList(), ", ", causes.size()) + (causes.size() == 1 ? " holds"
             : " hold") + " it without a lease, and made no call for " + Ages.text(silentMs) + ".", waitedMs);
@@ -144,17 +143,17 @@ final class StuckFinder {
     List<Who.Waits> putters = object.who().waiting().stream().filter(StuckFinder::puts).toList();
     boolean isFull = putters.stream().anyMatch(this::isLong);
     if (object.stillMs() >= thresholds.silentMs() && (isFull || queue.items() > 0 && !queue.paused())) {
-      add(isFull ? Reason.FULL : Reason.NO_TAKER, object, List.of(), (isFull ? "It is full, and " + putters.size()
+      add(isFull ? Finding.FULL : Finding.NO_TAKER, object, List.of(), (isFull ? "It is full, and " + putters.size()
           + (putters.size() == 1 ? " waits" : " wait") + " to put. " : "") + (queue.paused() ? "It is paused. " : "")
           + "Nobody has taken an item for " + Ages.text(object.stillMs())
           + (queue.taker().isEmpty() ? "." : "; the last who did was " + queue.taker() + "."), object.stillMs());
     }
     if (queue.died() > 0 && queue.dead() > 0 && queue.diedMs() < Use.NEW_DEATH_MS) {
-      add(Reason.DEAD_LETTERS, object, List.of(), queue.died() + (queue.died() == 1 ? " new dead letter"
+      add(Finding.DEAD_LETTERS, object, List.of(), queue.died() + (queue.died() == 1 ? " new dead letter"
           : " new dead letters") + (queue.diedBy().isEmpty() ? "." : ", the last one from " + queue.diedBy() + "."),
           queue.diedMs());
     }
-    queue.nearLimit().ifPresent(limit -> add(Reason.DEAD_LETTERS, object, List.of(), "Its dead letters are near their "
+    queue.nearLimit().ifPresent(limit -> add(Finding.WILL_DROP, object, List.of(), "Its dead letters are near their "
         + "limit: " + queue.dead() + " of " + limit + ". Beyond it, the oldest are dropped. Requeue or take them, or "
         + "remove the limit: holdfast options NAME max_dead_letters=0", 0));
   }

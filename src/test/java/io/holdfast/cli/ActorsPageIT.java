@@ -184,7 +184,7 @@ class ActorsPageIT {
   void theDashboardLabelsEveryKindOfFindingAsTopDoes() {
     List<Stuck> all = FindingSamples.all().toList();
     String json = Json.encode(all.stream().map(one -> Map.of("reason", one.reason().name().toLowerCase(Locale.ROOT),
-        "objects", one.objects(), "text", one.text())).toList());
+        "kind", one.kind())).toList());
     assertThat(browser.run("return import('./reasons.js').then(({ findingOf }) => " + json
         + ".map(one => findingOf(one).label))")).isEqualTo(all.stream().map(one -> Finding.of(one).label()).toList());
   }

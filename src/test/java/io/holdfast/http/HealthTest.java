@@ -112,7 +112,8 @@ class HealthTest {
     assertThat(ready.json().getBoolean("ready")).isFalse();
     assertThat(ready.json().getString("why")).matches("reading the journal, \\d+ %");
     assertThat(probe.signedIn().post("/api/objects/slow1/next", "").status()).isEqualTo(503);
-    assertThat(probe.get("/metrics").body().toString()).contains("holdfast_stuck{reason=\"refuses_writes\"} 1.0");
+    assertThat(probe.get("/metrics").body().toString())
+        .contains("holdfast_stuck{kind=\"refuses_writes\",reason=\"refuses_writes\"} 1.0");
     assertThat(starting.isComplete()).isFalse();
 
     Slow.MAY_BE_MADE.release(10);

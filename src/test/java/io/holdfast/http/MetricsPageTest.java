@@ -35,7 +35,8 @@ class MetricsPageTest extends HttpHost {
     assertThat(metrics.body().toString().lines())
         .contains("holdfast_calls_total{operation=\"add\",type=\"counter\"} 2.0",
             "holdfast_failures_total{code=\"BadArguments\",operation=\"add\",type=\"counter\"} 1.0",
-            "holdfast_objects{type=\"counter\"} 1.0", "holdfast_stuck{reason=\"deadlock\"} 0.0",
+            "holdfast_objects{type=\"counter\"} 1.0",
+            "holdfast_stuck{kind=\"node_left\",reason=\"dead_letters\"} 0.0",
             "holdfast_oldest_wait_seconds 0.0", "# TYPE holdfast_turns_seconds summary")
         .anySatisfy(line -> assertThat(line).startsWith("holdfast_received_bytes_total{entrance=\"http\"} "))
         .anySatisfy(line -> assertThat(line).startsWith("jvm_memory_used_bytes"))

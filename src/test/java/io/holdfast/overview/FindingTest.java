@@ -4,11 +4,15 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.GeneratedFile;
+import io.holdfast.model.JavaValues;
 import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.value.ValueJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +23,16 @@ class FindingTest {
 
   @ParameterizedTest
   @EnumSource
-  void eachKindIsRecognised(Finding kind) {
-    assertThat(FindingSamples.of(kind).map(Finding::of)).containsOnly(kind);
+  void theKindArrivesWhateverTheTextSays(Finding kind) {
+    Stuck sent = kind.with(List.of("jobs"), List.of(), "Its operation add has not finished.", 0, 0);
+    assertThat(Finding.of(JavaValues.toJava(JavaValues.toValue(sent), Stuck.class))).isEqualTo(kind);
+  }
+
+  @Test
+  void aFindingWithoutAKindGetsThatOfItsReason() {
+    Stuck sent = JavaValues.toJava(ValueJson.fromText("""
+        {"reason": "no_taker", "objects": [], "clients": [], "text": "", "since_ms": 0, "waits": 0}"""), Stuck.class);
+    assertThat(sent.kind()).isEqualTo("no_taker");
   }
 
   @ParameterizedTest
@@ -63,12 +75,8 @@ class FindingTest {
   }
 
   private static String row(Finding kind) {
-    return """
-          { kind: '%s', label: '%s', age: '%s', subject: '%s',
-            reasons: [%s], beginning: '%s' },
-        """.formatted(key(kind), kind.label(), key(kind.age), kind.subject,
-        kind.reasons.stream().map(reason -> "'" + key(reason) + "'").collect(joining(", ")),
-        kind.beginning.pattern().replace("\\", "\\\\").replace("'", "\\'"));
+    return "  { kind: '%s', label: '%s', age: '%s', subject: '%s' },\n"
+        .formatted(kind.key(), kind.label(), key(kind.age), kind.subject);
   }
 
   private static String key(Enum<?> constant) {

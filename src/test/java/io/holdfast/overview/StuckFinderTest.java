@@ -222,8 +222,8 @@ class StuckFinderTest {
   @Test
   void theEndOfWhatNamesNoObjectIsASentenceToo() {
     History history = new History();
-    history.sample(0, List.of(), List.of(new Stuck(Overview.Reason.NO_TAKER, List.of(), List.of(), "waits", 0, 1),
-        new Stuck(Overview.Reason.REFUSES_WRITES, List.of(), List.of(), "refuses", 0, 0)));
+    history.sample(0, List.of(), List.of(Finding.ACTORS_WAIT.with(List.of(), List.of(), "waits", 0, 1),
+        Finding.REFUSES_WRITES.with(List.of(), List.of(), "refuses", 0, 0)));
     history.sample(10_000, List.of(), List.of());
     assertThat(history.lately(10_000)).extracting(Overview.Event::text).containsExactlyInAnyOrder("waits", "refuses",
         "The messages and reminders of actors are no longer stuck", "The host no longer refuses calls");

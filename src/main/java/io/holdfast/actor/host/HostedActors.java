@@ -292,7 +292,12 @@ public final class HostedActors implements OnDemandObjects {
 
   @Override
   public Stream<String> problems() {
-    return tables().stream().flatMap(table -> table.problems().stream());
+    return tables().stream().flatMap(ActorTable::problemsOfClasses);
+  }
+
+  @Override
+  public Stream<String> problemsOfDisk() {
+    return tables().stream().flatMap(ActorTable::problemsOfDisk).distinct();
   }
 
   @Override

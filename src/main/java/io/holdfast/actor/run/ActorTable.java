@@ -459,7 +459,7 @@ public final class ActorTable implements ServedTable {
     Map<ActorCounts, Event> waiting = outboxes.messages.longestWaiting();
     long nowMs = shards.get(0).loop.nowMs();
     Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls.stalls().stream())
-        .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
+        .map(Stall::of).collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
     return counts.values().stream()
         .map(type -> type.use(nowMs, waiting.get(type), stalls.getOrDefault(type.type, List.of()),
             Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of()),
@@ -478,9 +478,13 @@ public final class ActorTable implements ServedTable {
     return oldExceptions.findings(firstLoop().nowMs()).stream();
   }
 
-  /** A sentence for each type whose actors this host cannot run, or not all of them. */
   @Override
   public List<String> problems() {
+    return Stream.concat(problemsOfClasses(), problemsOfDisk()).toList();
+  }
+
+  /** A sentence for each type whose actors this host cannot run, or not all of them. */
+  public Stream<String> problemsOfClasses() {
     Map<String, String> problems = new TreeMap<>(unfit.sentences());
     counts.forEach((type, known) -> {
       ActorClass code = classes.find(type);
@@ -494,9 +498,13 @@ public final class ActorTable implements ServedTable {
     outboxes.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
         + ActorClasses.missingTasks(task) + "."));
     classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
-    return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
+    return problems.values().stream();
+  }
+
+  public Stream<String> problemsOfDisk() {
+    return Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
         .filter(what -> !file.isLost()) // the journal reports that, with its repair
-        .map(what -> "I" + what.substring(1) + ".")).toList();
+        .map(what -> "I" + what.substring(1) + ".");
   }
 
   /** The host may have other quotas. Only for a new one does this look at every actor, also on disk. Blocks. */

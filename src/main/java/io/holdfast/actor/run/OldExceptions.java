@@ -1,6 +1,6 @@
 package io.holdfast.actor.run;
 
-import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Stuck;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class OldExceptions {
   synchronized List<Stuck> findings(long nowMs) {
     expire(nowMs);
     return latestMs.entrySet().stream().map(each ->
-        new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), each.getKey().text(), nowMs - each.getValue(), 0))
+        Finding.OLD_EXCEPTION.with(List.of(), List.of(), each.getKey().text(), nowMs - each.getValue(), 0))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.monitor.RunningCall;
+import io.holdfast.overview.Finding;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -135,6 +136,11 @@ final class RunningOperation extends RunningCall {
   protected String whyItHangs(String waiting) {
     return "Its operation " + label() + " has not finished. " + waiting + ". 'holdfast abort' with the actor's name "
         + "ends it without effect.";
+  }
+
+  @Override
+  protected Finding kind(boolean blocksLoop) {
+    return Finding.ACTOR_HANGS;
   }
 
   @Override

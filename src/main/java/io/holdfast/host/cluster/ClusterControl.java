@@ -13,8 +13,8 @@ import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.StopStage;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.LostNode;
-import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -174,7 +174,7 @@ public final class ClusterControl {
     long forMs = nowMs - stoppedSinceMs.values().stream().min(Long::compare).orElse(nowMs);
     boolean lacksQuorum = layouts.current().founders().isEmpty() && all.stream().anyMatch(one -> one.spare() < 0);
     return lacksQuorum || forMs >= ELECTION_MS
-        ? Optional.of(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), survival(all).stopped(), forMs, 0))
+        ? Optional.of(Finding.STOPPED.with(List.of(), List.of(), survival(all).stopped(), forMs, 0))
         : Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host.monitor;
 
 import io.holdfast.object.Clock;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -61,7 +62,7 @@ public final class HostCertificates {
   Stream<Overview.Stuck> findings(Overview.Node host) {
     String beginning = "Certificate of host " + (host.address().isEmpty() ? host.id() : host.address()) + ": ";
     return Stream.concat(failedRenewals(), expiring().limit(MOST_WARNINGS))
-        .map(text -> new Overview.Stuck(Overview.Reason.DEAD_LETTERS, List.of(), List.of(), beginning + text, 0, 0));
+        .map(text -> Finding.CERTIFICATE.with(List.of(), List.of(), beginning + text, 0, 0));
   }
 
   private Stream<CertificateExpiry> expiries() {

@@ -144,7 +144,7 @@ public final class HostOverview {
     this.refusal = refusal;
     this.disk = disk;
     directory.answer(View.class, (from, said) -> here().map(view -> VIEWS.toValue(view.shortened(MOST_TOLD))));
-    directory.answer(Classes.class, (from, said) -> Future.succeededFuture(problems()));
+    directory.answer(Classes.class, (from, said) -> Future.succeededFuture(allProblems()));
     directory.answer(End.class, (from, said) -> endHere(said.client, said.by));
   }
 
@@ -195,7 +195,8 @@ public final class HostOverview {
         extension.use(), problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
-            extension.findings(),
+            extension.findings(), extension.problemsOfDisk().map(text ->
+                new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0, Finding.DISK.key())),
             withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),
         extension.waits(), backups.get(), Optional.of(Stream.concat(lost.nodes().stream(),
             cluster().stream().flatMap(cluster -> cluster.lostVoters().stream())).toList()));
@@ -207,20 +208,24 @@ public final class HostOverview {
         .toList();
   }
 
+  private List<String> allProblems() {
+    return Stream.concat(problems().stream(), extension.problemsOfDisk()).toList();
+  }
+
   /** Whether this host has no file of users although another host of its cluster has one. */
   public boolean lacksUsers() {
     return !options.getChecksUsers().orElse(true) && cluster().filter(ClusterControl::othersCheckUsers).isPresent();
   }
 
   private Stream<Stuck> withoutUsers(Overview.Node host) {
-    return !lacksUsers() ? Stream.empty() : Stream.of(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), "Host "
+    return !lacksUsers() ? Stream.empty() : Stream.of(Finding.NO_USERS.with(List.of(), List.of(), "Host "
         + host.address() + " does not check users, although other hosts do. It admits only the shared key. Restart it "
         + "with the setting access.users.", 0, 0));
   }
 
   private Stream<Stuck> otherCluster() {
     return cluster().flatMap(ClusterControl::otherCluster).stream()
-        .map(text -> new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), text, 0, 0));
+        .map(text -> Finding.OTHER_CLUSTER.with(List.of(), List.of(), text, 0, 0));
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */
@@ -346,7 +351,7 @@ public final class HostOverview {
 
   private Future<List<String>> problemsOfClasses(String leader) {
     if (leader.equals(directory.nodeId())) {
-      return Future.succeededFuture(problems());
+      return Future.succeededFuture(allProblems());
     }
     return directory.ask(leader, new Classes()).timeout(LONGEST_STATUS_MS, TimeUnit.MILLISECONDS).otherwise(List.of());
   }

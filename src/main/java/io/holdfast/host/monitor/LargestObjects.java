@@ -1,7 +1,7 @@
 package io.holdfast.host.monitor;
 
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Stuck;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -136,7 +136,7 @@ public final class LargestObjects {
   /** The objects that may not grow now, the largest first. */
   synchronized List<Stuck> stuck() {
     return !staysTight() ? List.of() : refused.stream().filter(one -> running(one) != null)
-        .map(one -> new Stuck(Reason.FULL, List.of(one.name), List.of(), "The host's memory is nearly full, and "
+        .map(one -> Finding.FULL.with(List.of(one.name), List.of(), "The host's memory is nearly full, and "
             + "this object " + advice(one) + ".", nowMs.getAsLong() - sinceMs, 0)).toList();
   }
 }

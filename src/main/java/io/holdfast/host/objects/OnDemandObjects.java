@@ -155,6 +155,11 @@ public interface OnDemandObjects {
     return Stream.empty();
   }
 
+  /** Why it cannot write or read its idle objects. {@link #problems} has only those of classes. */
+  default Stream<String> problemsOfDisk() {
+    return Stream.empty();
+  }
+
   default Stream<Stuck> findings() {
     return Stream.empty();
   }

@@ -1,6 +1,6 @@
 package io.holdfast.object.instance;
 
-import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Stuck;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +86,6 @@ public final class LoopBlocking {
 
   Optional<Stuck> finding(String object, long nowMs) {
     return !isRecent(nowMs) ? Optional.empty()
-        : Optional.of(new Stuck(Reason.SILENT_HOLDER, List.of(object), List.of(), latest(), nowMs - firstMs, 0));
+        : Optional.of(Finding.BLOCKS_LOOP.with(List.of(object), List.of(), latest(), nowMs - firstMs, 0));
   }
 }

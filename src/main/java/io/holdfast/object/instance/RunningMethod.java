@@ -10,6 +10,7 @@ import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.monitor.StallWatch;
+import io.holdfast.overview.Finding;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.Callable;
@@ -175,6 +176,11 @@ final class RunningMethod extends RunningCall {
       thread.interrupt();
       throw new BadArguments("the call of " + method() + " still runs. " + whyUnstoppable());
     }
+  }
+
+  @Override
+  protected Finding kind(boolean blocksLoop) {
+    return blocksLoop ? Finding.BLOCKS_LOOP : Finding.METHOD_HANGS;
   }
 
   @Override

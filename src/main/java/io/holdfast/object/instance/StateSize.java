@@ -3,7 +3,7 @@ package io.holdfast.object.instance;
 import io.holdfast.journal.format.PlainJson;
 import io.holdfast.model.StateModel;
 import io.holdfast.object.ObjectLimits;
-import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StateJson;
@@ -74,7 +74,7 @@ public final class StateSize {
 
   Optional<Stuck> finding(String object, int limit) {
     return !isNear(limit) ? Optional.empty()
-        : Optional.of(new Stuck(Reason.DEAD_LETTERS, List.of(object), List.of(), sentence(limit), 0, 0));
+        : Optional.of(Finding.NEARLY_FULL.with(List.of(object), List.of(), sentence(limit), 0, 0));
   }
 
   private String sentence(int limit) {

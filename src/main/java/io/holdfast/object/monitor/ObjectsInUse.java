@@ -80,7 +80,7 @@ public final class ObjectsInUse {
   /** The methods of plain objects that hang, also on an event loop that is blocked. */
   public Stream<Stuck> stalls(Overview.Thresholds thresholds) {
     return watches.values().stream().flatMap(watch -> watch.stalls().stream())
-        .filter(stall -> stall.isStuck(thresholds)).map(ActorUse.Stall::asFinding);
+        .filter(call -> ActorUse.Stall.of(call).isStuck(thresholds));
   }
 
   /** On the event loop. */

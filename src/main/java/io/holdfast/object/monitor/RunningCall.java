@@ -7,6 +7,7 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.UserObject;
 import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Who;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,9 @@ public abstract class RunningCall {
 
   /** The finding, which includes this sentence about the calls that wait. */
   protected abstract String whyItHangs(String waiting);
+
+  /** The kind of both findings. @param blocksLoop whether its own code keeps the event loop busy */
+  protected abstract Finding kind(boolean blocksLoop);
 
   /** The finding if its event loop is blocked, by itself or perhaps by other code. Called on any thread. */
   protected abstract String whyBlocked(boolean hasLoop);

@@ -6,6 +6,7 @@ import io.holdfast.object.loop.Loop;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Ages;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.system.LogText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,16 +154,18 @@ public final class StallWatch<R extends RunningCall> {
   }
 
   /** Callable from any thread, also while the loop is blocked. */
-  public List<Stall> stalls() {
-    List<Stall> all = new ArrayList<>();
+  public List<Stuck> stalls() {
+    List<Stuck> all = new ArrayList<>();
     shown.forEach((operation, stall) -> {
       if (!operation.isOver) {
-        all.add(new Stall(stall.actor(), operation.ageMs(), stall.text(), stall.waits()));
+        all.add(operation.kind(false).with(List.of(stall.actor()), List.of(), stall.text(), operation.ageMs(),
+            stall.waits()));
       }
     });
     blocked().stream().filter(one -> !shown.containsKey(one)).limit(MOST_SHOWN).forEach(one -> {
-      String text = one.whyBlocked(one == onLoop);
-      all.add(new Stall(one.object.objectName(), one.ageMs(), text, 1));
+      boolean hasLoop = one == onLoop;
+      String text = one.whyBlocked(hasLoop);
+      all.add(one.kind(hasLoop).with(List.of(one.object.objectName()), List.of(), text, one.ageMs(), 1));
       if (one.ageMs() >= Stall.STUCK_MS && !one.isLogged) { // the loop cannot
         one.isLogged = true;
         warn(one, text);

@@ -12,11 +12,11 @@ const GAUGES = [
 ];
 const SLOTS = 60;
 
-function oneThing({ kind, objects, clients, text }, names) {
+function oneThing({ kind, subject, objects, clients, text }, names) {
   const what = listed.format(objects.map(shownName));
   const who = listed.format(clients.map(client => names.get(client) ?? client));
   const [are, hold] = clients.length === 1 ? ['is', 'holds'] : ['are', 'hold'];
-  switch (kind) {
+  switch (what || subject ? kind : 'unknown') { // another version of a host may not tell the kind
     case 'deadlock': return `${who || what} ${are} in a deadlock`;
     case 'perhaps_deadlock': return `${who} may be in a deadlock`;
     case 'silent_holder': return who ? `${who} ${hold} ${what} and ${are} silent` : `Nobody releases ${what}`;
