@@ -170,14 +170,24 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns a durable object for which these fields are state, and come back as they were stored. Name a field here
-   * when Holdfast cannot tell, as for a repository that the factory was handed. If {@code close()} flushes a field that
-   * is named here, the state is stored once more after it.
+   * when Holdfast cannot tell, as for a repository that the factory was handed.
    *
    * @param fields as for {@link #without}
    * @throws IllegalStateException for any other kind of object
    */
   public SharedVerticle storing(String... fields) {
     return declaring(Declaration.STORING, fields);
+  }
+
+  /**
+   * Returns a durable object whose {@code close()} sends what these fields hold. They are state, and an orderly stop
+   * stores them once more after {@code close()}, so that the next instance does not send the same again.
+   *
+   * @param fields as for {@link #without}
+   * @throws IllegalStateException for any other kind of object
+   */
+  public SharedVerticle flushing(String... fields) {
+    return declaring(Declaration.FLUSHING, fields).storing(fields);
   }
 
   /**

@@ -32,6 +32,7 @@ public final class Comparison {
   private static final int CALLS_SHOWN = 8;
 
   private final Vertx vertx;
+  private final Deployment deployment;
   private final Recipe recipe;
   private final TypeModel model;
   private final StateLayouts layouts; // null unless it has an object for each key
@@ -61,6 +62,7 @@ public final class Comparison {
   /** @throws IllegalArgumentException if the deployment has no state, or a host would not take its class */
   public Comparison(Vertx vertx, Deployment deployment) {
     this.vertx = vertx;
+    this.deployment = deployment;
     recipe = deployment.on(vertx).recipe().filter(Recipe::hasState).orElseThrow(() -> new IllegalArgumentException(
         "the deployment stores nothing; give the kit one of SharedVerticle.durable or perKey"));
     model = RecipeDeployment.typeOf(recipe).model();
@@ -225,7 +227,9 @@ public final class Comparison {
   }
 
   private KitInstance newInstance() {
-    return new KitInstance(vertx, recipe, model, layouts);
+    // After a restart, the factory is handed new objects.
+    boolean needsOwn = !recipe.isPerKey() && recipe.fields().storesHandedObjects();
+    return new KitInstance(vertx, needsOwn ? deployment.on(vertx).recipe().orElseThrow() : recipe, model, layouts);
   }
 
   private void at(String newStage, int call) {

@@ -99,6 +99,45 @@ class ClosingBuffersTest extends HostPerTest {
     }
   }
 
+  interface Audit {
+    void flush();
+  }
+
+  public static class Auditing extends Outbox {
+    private Audit audit;
+
+    @Override
+    public void close() {
+      audit.flush();
+    }
+  }
+
+  static class Repository {
+    final List<String> rows = new ArrayList<>();
+
+    void close() {
+      rows.clear();
+    }
+  }
+
+  public static class Shop implements AutoCloseable {
+    private final Repository orders;
+
+    Shop(Repository orders) {
+      this.orders = orders;
+    }
+
+    public int place(String item) {
+      orders.rows.add(item);
+      return orders.rows.size();
+    }
+
+    @Override
+    public void close() {
+      orders.close();
+    }
+  }
+
   public static class Hiding extends Outbox {
     @Override
     public void close() {
@@ -125,19 +164,21 @@ class ClosingBuffersTest extends HostPerTest {
 
   @Test
   void aBufferThatCloseFlushesIsRefusedUntilItIsDeclared() {
-    assertRefused(outbox(Flushing::new), "storing(\"isClosed\", \"lines\")");
-    assertRefused(outbox(Flushing::new).storing("lines"), "storing(\"isClosed\")");
-    assertRefused(outbox(Polling::new), "storing(\"queue\")");
-    assertRefused(outbox(Counting::new), "storing(\"flushed\")");
-    assertRefused(outbox(Delegating::new), "storing(\"inner\")");
+    assertRefused(outbox(Flushing::new), "flushing(\"lines\").without(\"isClosed\")");
+    assertRefused(outbox(Flushing::new).storing("lines").without("isClosed"), "flushing(\"lines\")");
+    assertRefused(outbox(Flushing::new).flushing("lines"), "without(\"isClosed\")");
+    assertRefused(outbox(Polling::new), "flushing(\"queue\")");
+    assertRefused(outbox(Counting::new), "flushing(\"flushed\")");
+    assertRefused(outbox(Delegating::new), "flushing(\"inner\")");
+    assertRefused(outbox(Auditing::new), "flushing(\"audit\")");
     assertThatThrownBy(DurableKit.of(own -> SharedVerticle.durable("outbox", Flushing.class, Flushing::new)
-        .without("out")).call("add", "a")::verify).hasMessageContainingAll("close()", "storing(");
+        .without("out")).call("add", "a")::verify).hasMessageContainingAll("close()", "flushing(");
   }
 
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
   void aDeclaredBufferIsSentOnce(ThreadingModel model) {
-    SharedVerticle verticle = outbox(Flushing::new).storing("lines").without("isClosed");
+    SharedVerticle verticle = outbox(Flushing::new).flushing("lines").without("isClosed");
     for (String line : List.of("a", "b")) {
       String id = await(vertx.deployVerticle(verticle, new DeploymentOptions().setThreadingModel(model)));
       assertThat(await(objects.call("outbox", "size"))).isEqualTo(Value.of(0));
@@ -156,6 +197,19 @@ class ClosingBuffersTest extends HostPerTest {
     await(vertx.undeploy(id));
     await(vertx.deployVerticle(outbox(Tidying::new)));
     assertThat(await(objects.call("outbox", "size"))).isEqualTo(Value.of(1));
+  }
+
+  private static SharedVerticle shop(Repository handed) {
+    return SharedVerticle.durable("shop", Shop.class, () -> new Shop(handed)).storing("orders");
+  }
+
+  @Test
+  void aHandedRepositoryThatCloseEmptiesKeepsItsData() {
+    for (int orders = 1; orders <= 2; orders++) {
+      String id = await(vertx.deployVerticle(shop(new Repository())));
+      assertThat(await(objects.call("shop", "place", "tea"))).isEqualTo(Value.of(orders));
+      await(vertx.undeploy(id));
+    }
   }
 
   @Test

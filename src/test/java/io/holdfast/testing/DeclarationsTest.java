@@ -126,6 +126,14 @@ class DeclarationsTest {
     }
   }
 
+  static final class Invoices {
+    final LongSupplier numbers;
+
+    Invoices(LongSupplier numbers) {
+      this.numbers = numbers;
+    }
+  }
+
   static final class Api {
     final RateLimiter limiter = RateLimiter.create(1);
   }
@@ -151,7 +159,10 @@ class DeclarationsTest {
     Mailer mailer = new Mailer("secret");
     Settings settings = new Settings("mail", "secret");
     List<Mailer> mailers = List.of(mailer);
+    AtomicLong counter = new AtomicLong();
     return Stream.of(
+        doubt("without", "numbers", () -> new Invoices(counter::incrementAndGet)),
+        doubt("without", "numbers", () -> new Invoices(Ids::next)),
         doubt("without", "helper", () -> new Shop(mailer)),
         doubt("storing", "helper", () -> new Shop(settings)),
         doubt("without", "helper", () -> new Shop(mailers.get(0))),

@@ -5,6 +5,7 @@ import io.holdfast.model.fields.ObjectLayout.Slot;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds what is doubtful in an instance as its factory has made it, before any call has run. */
 record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
@@ -15,7 +16,7 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
       if (hasData(object)) {
         layouts.doubts.add(slot, "holds a " + object.getClass().getName() + " that the factory was handed, or that it "
             + "gives to other instances too; declare without(NAME) if that is a dependency, or " + (layouts.isShared
-            ? "make a new one for each key, or declare storing(NAME) if it never changes"
+            ? "storing(NAME) if each key starts with its own copy"
             : "storing(NAME) if its data is the object's state"));
       }
     });
@@ -54,6 +55,10 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
     if (CalledMethods.readsNanoTime(function.getClass())) {
       owner.slots.stream().filter(each -> each.isStored && ClassDoubts.holdsLongs(each.type))
           .forEach(each -> ClassDoubts.doubtNanoTime(each, layouts.doubts));
+    } else if (isOutsideSupplier(slot, function)) {
+      layouts.doubts.add(slot, "holds a function that supplies values from outside the state. If those are ids from a "
+          + "counter in memory, they would repeat after a restart or takeover, so keep that counter in a field. "
+          + "Otherwise declare without(NAME)");
     }
     layouts.parts.walk(List.of(function), MOST_CAPTURED, part -> {
       if (ObjectParts.isValue(part) || made.isFilled(part) || made.isDependency(part) || ObjectParts.isDependency(part)
@@ -66,6 +71,16 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
       }
       return true;
     });
+  }
+
+  /** Such a function has no argument that could tell it what the state already has. */
+  private boolean isOutsideSupplier(Slot slot, Object function) {
+    Class<?> owner = slot.field.getDeclaringClass();
+    Class<?> source = CalledMethods.sourceOf(function.getClass());
+    return source != function.getClass() && source != owner && !layouts.choice.isForeign(owner)
+        && !layouts.choice.isForeign(source) && Stream.of(function.getClass().getDeclaredMethods()).anyMatch(method ->
+            Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0
+                && method.getReturnType() != void.class);
   }
 
   /** Only a call or a hook can fill what the factory leaves empty. */

@@ -27,7 +27,7 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
 
   /** Each is the method of {@code SharedVerticle} that has its name. */
   public enum Declaration {
-    WITHOUT, ONLY, STORING, REBUILDING, RETIRED;
+    WITHOUT, ONLY, STORING, FLUSHING, REBUILDING, RETIRED;
 
     public String method() {
       return name().toLowerCase(Locale.ROOT);
@@ -100,6 +100,11 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
     return only.stream().anyMatch(name -> name.contains(".") ? name.startsWith(declaring) || name.startsWith(own)
         : owner == root) && !only.contains(declaring + field.getName()) && !only.contains(own + field.getName())
         && !(owner == root && only.contains(field.getName()));
+  }
+
+  /** Whether the state may include what the factory was handed. */
+  public boolean storesHandedObjects() {
+    return !named(Declaration.STORING).isEmpty();
   }
 
   /** Whether a hook computes some fields after each restore. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the {@code close()} of a class does to its stored fields. If it only empties them or sets a flag, that concerns
@@ -51,7 +52,7 @@ record ClosingCode(String refusal, boolean flushes, boolean foreseesChange) {
     List<Field> changed = uses.keySet().stream()
         .filter(field -> uses.get(field).contains(Use.CHANGES) && isStored(field, recipe, type)).toList();
     List<Field> flushed = changed.stream().filter(field -> uses.get(field).contains(Use.READS)
-        && !Set.of(boolean.class, Boolean.class, AtomicBoolean.class).contains(field.getType())).toList();
+        && !isFlag(field)).toList();
     if (flushed.isEmpty()) {
       return new ClosingCode(null, false, !changed.isEmpty());
     }
@@ -60,14 +61,21 @@ record ClosingCode(String refusal, boolean flushes, boolean foreseesChange) {
       return new ClosingCode(does + "A key is closed whenever it is idle, and that is not stored, so it would flush "
           + "the same data again. Flush in a method that a schedule calls", false, true);
     }
-    Set<String> storing = recipe.fields().named(Declaration.STORING);
-    List<Field> undeclared = changed.stream().filter(field -> !storing.contains(field.getName())
-        && !storing.contains(field.getDeclaringClass().getSimpleName() + "." + field.getName())).toList();
-    return undeclared.isEmpty() ? new ClosingCode(null, true, true) : new ClosingCode(does + "The next instance would "
-        + "flush the same data again. To store what close() leaves, "
-        + (recipe.storesFields() ? "" : "deploy it with SharedVerticle.durable, and ") + "declare storing("
-        + names(undeclared) + "). Name a flag such as closed in without() instead, and do not let close() empty a "
-        + "field that must keep its data", false, true);
+    Set<String> flushing = recipe.fields().named(Declaration.FLUSHING);
+    Map<Boolean, List<Field>> undeclared = changed.stream().filter(field -> !flushing.contains(field.getName())
+        && !flushing.contains(field.getDeclaringClass().getSimpleName() + "." + field.getName()))
+        .collect(Collectors.partitioningBy(ClosingCode::isFlag));
+    String advice = Stream.of(false, true).filter(isFlag -> !undeclared.get(isFlag).isEmpty())
+        .map(isFlag -> (isFlag ? "without(" : "flushing(") + names(undeclared.get(isFlag)) + ")")
+        .collect(Collectors.joining("."));
+    return advice.isEmpty() ? new ClosingCode(null, true, true) : new ClosingCode(does + "The next instance would "
+        + "flush the same data again. If a field must keep its data, do not let close() change it. Otherwise "
+        + (recipe.storesFields() ? "" : "deploy it with SharedVerticle.durable, and ") + "declare " + advice
+        + ", to store what close() leaves", false, true);
+  }
+
+  private static boolean isFlag(Field field) {
+    return Set.of(boolean.class, Boolean.class, AtomicBoolean.class).contains(field.getType());
   }
 
   private static boolean isStored(Field field, Recipe recipe, Class<?> type) {

@@ -7,6 +7,7 @@ import io.holdfast.system.UsedMembers.MethodBody;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
 final class FieldUses {
   private static final Pattern EMPTIES = Pattern.compile("clear|setLength|reset|set");
   private static final Pattern CHANGES = Pattern.compile(
-      "(clear|remove|retain|poll|pop|take|drain|delete|set|add|put|offer|push|append|getAnd|compareAnd)\\w*|\\w+AndGet"
-          + "|(sumThen)?[rR]eset");
+      "(clear|remove|retain|poll|pop|take|drain|flush|delete|set|add|put|offer|push|append|getAnd|compareAnd)\\w*"
+          + "|\\w+AndGet|(sumThen)?[rR]eset");
   private static final int DEEPEST = 3;
 
   private final Map<String, Field> fields = new HashMap<>(); // by their names and descriptors
@@ -94,9 +95,15 @@ final class FieldUses {
     }
   }
 
-  private static boolean empties(MemberUse next, Field field) {
+  /** Whether the call changes the field's object without using its contents. */
+  private boolean empties(MemberUse next, Field field) {
     String[] member = next.member().split("\\.", 2);
-    return member[0].equals(ownerOf(field.getType())) && EMPTIES.matcher(nameOf(member[1])).matches();
+    if (!member[0].equals(ownerOf(field.getType())) || !member[1].contains("(")) {
+      return false;
+    }
+    Collection<Set<Use>> inside = depth < DEEPEST ? of(field.getType(), member[1], depth + 1).values() : List.of();
+    return inside.isEmpty() ? EMPTIES.matcher(nameOf(member[1])).matches()
+        : inside.stream().noneMatch(uses -> uses.contains(Use.READS));
   }
 
   /** The stack is not traced, so the receiver is taken to be the latest field that fits. */

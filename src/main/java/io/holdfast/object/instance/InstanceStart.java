@@ -47,7 +47,7 @@ final class InstanceStart {
     } else if (deployed.rules.isReentrant()) {
       throw new BadArguments(CallRules.NOT_WITH_STATE);
     }
-    InstanceRules.require(recipe, instance); // before it has a buffer that close() would send
+    recipe.requireRules(instance, null); // before it has a buffer that close() would send
     own.scope = references.scopeOfState();
     int toOpen = Math.max(limit, stored == null ? 0 : StateSize.toOpen(stored.state()));
     own.limit = () -> toOpen; // also for the hooks

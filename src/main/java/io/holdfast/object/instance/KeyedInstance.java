@@ -35,7 +35,12 @@ public final class KeyedInstance {
   public DictValue begin() {
     return locked(() -> {
       state = recipe.stateOf(instance, layouts);
-      return state.first();
+      DictValue first = state.first();
+      if (recipe.fields().storesHandedObjects()) { // all keys have those, until a restore gives each its own copy
+        state = recipe.stateOf(instance, layouts);
+        state.take(state.version(), first);
+      }
+      return first;
     });
   }
 

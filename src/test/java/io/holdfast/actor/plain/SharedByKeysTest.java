@@ -103,6 +103,29 @@ class SharedByKeysTest extends HostPerTest {
     await(HostInside.extension(host).unloadAll());
   }
 
+  public static final class Basket {
+    private final List<String> items;
+
+    Basket(List<String> items) {
+      this.items = items;
+    }
+
+    public int add(String item) {
+      items.add(item);
+      return items.size();
+    }
+  }
+
+  @Test
+  void aNewKeyChangesOnlyItsOwnCopy() {
+    List<String> gifts = new ArrayList<>(List.of("card"));
+    await(vertx.deployVerticle(SharedVerticle.perKey("basket", Basket.class, key -> new Basket(gifts))
+        .storing("items")));
+    assertThat(await(objects.call("basket/ann", "add", "tea"))).isEqualTo(Value.of(2));
+    assertThat(await(objects.call("basket/bob", "add", "jam"))).isEqualTo(Value.of(2));
+    assertThat(gifts).containsExactly("card");
+  }
+
   @ParameterizedTest
   @MethodSource("cases")
   void aKeyGetsItsOwnCopyBack(Case<?> of) {
