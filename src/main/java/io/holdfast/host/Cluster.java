@@ -72,7 +72,7 @@ public final class Cluster {
    */
   @ApiStatus.Internal
   public static Future<Vertx> start(ClusterOptions options, VertxOptions vertxOptions) {
-    return start(options, vertxOptions, options.getPort() != 0 && !FormerHosts.isOne(options));
+    return start(options, vertxOptions, options.getPort() != 0 && !HostsWithoutLog.isOne(options));
   }
 
   /** Lets Hazelcast begin to join, unless it has. Returns at once. */
@@ -137,7 +137,7 @@ public final class Cluster {
     ClusterIdentity identity = options.getIdentity();
     vertxOptions.getEventBusOptions().setHost(options.getHost()).setConnectTimeout(CONNECT_TIMEOUT_MS);
     pingSooner(vertxOptions.getEventBusOptions());
-    if (FormerHosts.isOne(options)) {
+    if (HostsWithoutLog.isOne(options)) {
       return;
     }
     PemTrustOptions trusted = new PemTrustOptions();
@@ -159,7 +159,7 @@ public final class Cluster {
   /** Whether the instance has the secret of a cluster. One that its program has made itself has none. */
   static boolean hasLinks(Vertx vertx) {
     return ((VertxInternal) vertx).clusterManager() instanceof HazelcastMember member
-        && !FormerHosts.isOne(member.options());
+        && !HostsWithoutLog.isOne(member.options());
   }
 
   /** The Hazelcast member of a Vert.x instance; empty when it is in no cluster, or has not joined yet. */

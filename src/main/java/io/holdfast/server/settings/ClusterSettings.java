@@ -3,9 +3,9 @@ package io.holdfast.server.settings;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
-import io.holdfast.host.FormerHosts;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.HostsWithoutLog;
 import io.holdfast.host.hazelcast.ClusterPorts;
 import io.holdfast.host.hazelcast.ClusterPorts.PortTaken;
 import io.holdfast.value.SharedKeys;
@@ -45,7 +45,7 @@ public final class ClusterSettings {
     String host = VoterForm.hasChosenAddress(settings) ? address.host()
         : Endpoint.requireOwn(address.host(), settings.source(Setting.CLUSTER));
     try {
-      options = (hasNoLog ? FormerHosts.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
+      options = (hasNoLog ? HostsWithoutLog.options(host) : new ClusterOptions(host, address.port(), secret(terminal)))
           .setName(settings.text(Setting.CLUSTER_NAME));
     } catch (IllegalArgumentException tooShort) {
       throw UsageException.unusable(settings.source(Setting.CLUSTER_SECRET), settings.text(Setting.CLUSTER_SECRET),

@@ -1,11 +1,11 @@
 package io.holdfast.server.settings;
 
-import io.holdfast.host.FormerHosts;
+import io.holdfast.host.HostsWithoutLog;
 import java.nio.file.Files;
 
 /**
  * The cluster of {@code --cluster cluster.xml}. That file says how hosts find each other, and there is no secret and no
- * journal, see {@link FormerHosts}. Whoever reaches the ports can join, so the start says how to add a secret.
+ * journal, see {@link HostsWithoutLog}. Whoever reaches the ports can join, so the start says how to add a secret.
  */
 final class ClusterWithoutLog {
   private ClusterWithoutLog() {

@@ -6,10 +6,11 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** The options of the hosts of {@code serve --cluster FILE}, whose cluster has no secret, no log and no votes. */
 @ApiStatus.Internal
-public final class FormerHosts {
+public final class HostsWithoutLog {
+  /** Hosts compare this text and the kind below, so neither may change. */
   private static final byte[] NO_SECRET = "a cluster of version 0.1 has no secret".getBytes(StandardCharsets.US_ASCII);
 
-  private FormerHosts() {
+  private HostsWithoutLog() {
   }
 
   /** The options of such a host. They still need the file, which says the port. */

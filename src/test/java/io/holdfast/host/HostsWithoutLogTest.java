@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 @ReleaseTest
 @StartsCluster
 @Tag("lane:faults") @Tag("host/network")
-class FormerHostsTest {
+class HostsWithoutLogTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KEY = "the key";
 
   private final Vertx clients = Vertx.vertx();
   private final List<Vertx> started = new ArrayList<>(List.of(clients));
-  private final ClusterOptions options = FormerHosts.options(LOOPBACK);
+  private final ClusterOptions options = HostsWithoutLog.options(LOOPBACK);
 
   @AfterEach
   void stop() {
