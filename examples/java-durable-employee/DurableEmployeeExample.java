@@ -1,4 +1,3 @@
-import io.holdfast.actor.Strict;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -12,7 +11,6 @@ import java.util.Set;
 
 /** Shares a plain class that describes its state. The host stores the state, so the next run continues with it. */
 public class DurableEmployeeExample {
-  @Strict
   @StateVersion(1)
   public static class Employee implements StateForm<Employee.State> {
     record State(double salary) {

@@ -1,8 +1,6 @@
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 
-@Strict
 public class DoorActor extends Actor<DoorActor.State> implements Door {
   public record State(long visitors) {}
 

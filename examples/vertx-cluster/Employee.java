@@ -1,9 +1,7 @@
-import io.holdfast.actor.Strict;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 
 /** A plain class, which is durable because it describes its state. It needs no locks: one method runs at a time. */
-@Strict
 @StateVersion(1)
 public class Employee implements StateForm<Employee.State> {
   public record State(long salary) {}

@@ -2,11 +2,9 @@ package wallet;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 
 /** Credits that their owner buys through a bank, and pays to other wallets. */
-@Strict
 public class WalletActor extends Actor<WalletActor.State> implements Wallet {
   public record State(long balance, long lines) {}
 

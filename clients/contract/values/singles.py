@@ -37,7 +37,7 @@ JAVA = """
   Future<Long> refund(@Default("1") long javacents);
   Future<Long> price(Line line);
   Future<Long> order(Set<BigDecimal> members, Map<Long, Long> entries, List<Long> items);
-  @Strict class Code extends Actor<Till> implements java_singles {
+  class Code extends Actor<Till> implements java_singles {
     protected Till initial() { return new Till(null); }
     public Future<String> deliver(Place place) { return Future.succeededFuture(place.toString()); }
     public Future<String> visit(Set<Point> points) { return Future.succeededFuture(points.toString()); }

@@ -14,7 +14,6 @@ JAVA = """
 import static io.holdfast.contract.SeenValues.*;
 import com.fasterxml.jackson.annotation.*;
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.SharedType;
@@ -36,7 +35,7 @@ JAVA_ACTOR = Template("""
   static Values values(boolean other) { return new Values($values); }
   Future<String> see($parameters);
   Future<Values> keep($parameters);
-  @Strict class Code extends Actor<Values> implements $type {
+  class Code extends Actor<Values> implements $type {
     protected Values initial() { return new Values($nulls); }
     public Future<String> see($parameters) {
       return Future.succeededFuture(run("$label") + compared(new Values($names), $type.values(false)));

@@ -1,13 +1,11 @@
 package orders;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Instant;
 
 /** No operation knows of the table. */
-@Strict
 public class OrderActor extends Actor<Order.State> implements Order {
   @Override
   protected State initial() {

@@ -24,7 +24,7 @@ OF_PYTHON = {
     "invoice": {"total": "19.90", "due": "2026-12-01T10:00:00Z", "issued": "2026-11-01", "grace": "PT30S",
                 "tags": ["a"], "by_number": {"7": "1.50"}, "payment": {"kind": "card", "lastDigits": "4242"}},
     "anything": {"$set": [1]}}
-SAMPLES = {"java_echo": OF_JAVA, "python_echo": OF_PYTHON, "lenient_echo": OF_PYTHON}
+SAMPLES = {"java_echo": OF_JAVA, "python_echo": OF_PYTHON}
 
 
 def ask(path: str, body: Any = None) -> Tuple[int, Any]:

@@ -132,7 +132,7 @@ class Receipt:
     due: datetime
 
 
-class Echo(holdfast.Actor, type="python_echo", strict=True):
+class Echo(holdfast.Actor, type="python_echo"):
     """Returns what it gets."""
 
     items: int = 0
@@ -170,11 +170,3 @@ class Echo(holdfast.Actor, type="python_echo", strict=True):
 
     def untyped(self, value, **more):  # type: ignore[no-untyped-def]
         return [value, more]
-
-
-class LenientEcho(holdfast.Actor, type="lenient_echo"):
-    """Is not strict, so it converts less."""
-
-    @holdfast.reads
-    def echo(self, value: Everything) -> Everything:
-        return value

@@ -63,10 +63,10 @@ def check(self: Any, component: str) -> str:
 Samples = type(holdfast.Actor)("Samples", (holdfast.Actor,), {
     "__module__": __name__, "__annotations__": {"its_" + name: each[0] for name, each in TYPES.items()},
     **{"its_" + name: each[2] for name, each in TYPES.items()}, **{name: operation(name) for name in TYPES},
-    "fill": fill, "check": check}, type="python_samples", strict=True)
+    "fill": fill, "check": check}, type="python_samples")
 
 
-class Lenient(holdfast.Actor, type="lenient"):
+class Approval(holdfast.Actor, type="approval"):
     grace: timedelta = timedelta(0)
 
     def decide(self, approved: bool) -> str:
@@ -75,9 +75,6 @@ class Lenient(holdfast.Actor, type="lenient"):
     def limit(self, most: int) -> str:
         self.grace = timedelta(minutes=1)
         return repr(most)
-
-    def label(self, text: str) -> str:
-        return repr(text)
 
 
 def calls(m: Any) -> None:

@@ -88,7 +88,7 @@ public class Clerk extends Actor<Clerk.State> implements Paperwork {
       invoices.put(number, invoice(number));
     }
     request(ObjectCall.of("clerk_answers", "get"), String.class).then(Paperwork::report);
-    task(Printer.class, printer -> printer.print(invoice(0))).pauses(Duration.ofDays(30), Duration.ofDays(30))
+    task(Printer.class, Printer::print, invoice(0)).pauses(Duration.ofDays(30), Duration.ofDays(30))
         .then(Paperwork::report);
     send(ObjectCall.of("clerk_list", "remove", key()));
     send(ObjectCall.of("clerk_invoices", "put", invoice(0)));

@@ -3,7 +3,6 @@ package tickets;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Gives each seat to one order. The seats are entries, so a sale writes only its own. */
-@Strict
 @StateVersion(2)
 public class EventActor extends Actor<EventActor.State> implements Event, Downgrade<EventActor.State> {
   public record State(int seats, long priceInCents) {}

@@ -2,7 +2,6 @@ package tickets;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Refusals;
-import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.ObjectCall;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
-@Strict
 @Refusals
 @StateVersion(1)
 public class OrderActor extends Actor<OrderActor.State> implements Order {

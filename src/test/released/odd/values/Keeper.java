@@ -55,7 +55,7 @@ public class Keeper extends Actor<Cases.State> implements Keeping {
   @Override
   public Future<Void> plan() {
     send(ObjectCall.of(key() + ".queue", "put", Cases.named(key())));
-    remindEvery("ring", Duration.ofSeconds(1), (Keeping self) -> self.ring(Cases.stateWith(Cases.named(key()))));
+    remindEvery("ring", Duration.ofSeconds(1), Keeping::ring, Cases.stateWith(Cases.named(key())));
     return Future.succeededFuture();
   }
 

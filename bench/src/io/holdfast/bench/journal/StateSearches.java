@@ -4,7 +4,6 @@ import static io.holdfast.kit.Await.until;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
-import io.holdfast.actor.Strict;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
@@ -40,7 +39,6 @@ public final class StateSearches {
   private final SharedObjects objects;
 
   /** The next version of the actor, which only converts. */
-  @Strict
   @StateVersion(2)
   public static final class InTenths extends Actor<InTenths.State> implements Converting {
     /** In tenths. */

@@ -3,7 +3,6 @@ package io.holdfast.bench.journal;
 import io.holdfast.actor.Actor;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /** The actor that is measured. Its casts select the methods that version 0.4 has, too. */
 public final class TallyActor extends Actor<TallyActor.State> implements Tally {
@@ -25,13 +24,13 @@ public final class TallyActor extends Actor<TallyActor.State> implements Tally {
 
   @Override
   public Future<Long> addAndRemind(long amount) {
-    remind("later", AFTER_THE_RUN, (Consumer<Tally>) self -> self.add(1));
+    remind("later", AFTER_THE_RUN, Tally::add, 1L);
     return add(amount);
   }
 
   @Override
   public Future<Long> addAndSend(long amount, String other) {
-    send(Tally.class, other, (Consumer<Tally>) tally -> tally.add(amount));
+    send(Tally.class, other, Tally::add, amount);
     return addAndRemind(amount);
   }
 }

@@ -2,12 +2,10 @@ package io.holdfast.bench.payments;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 import java.util.UUID;
 
 /** A payment changes the state, appends an entry and sends a message. */
-@Strict
 public class AccountActor extends Actor<AccountActor.State> implements Account {
   public record State(long spent, long lines) {
   }

@@ -1,11 +1,9 @@
 package io.holdfast.bench.payments;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 
 /** Keeps what it is given. */
-@Strict
 public class BasketActor extends Actor<BasketActor.State> implements Basket {
   public record State(String customer, long placed, long cents, String note) {
   }

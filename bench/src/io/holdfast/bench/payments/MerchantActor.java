@@ -2,11 +2,9 @@ package io.holdfast.bench.payments;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 
 /** Adds up what it gets. */
-@Strict
 public class MerchantActor extends Actor<MerchantActor.State> implements Merchant {
   public record State(long cents) {
   }

@@ -2,7 +2,6 @@ package shop;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Refusals;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-@Strict
 @Refusals
 @StateVersion(1)
 public class CartActor extends Actor<CartActor.State> implements Cart {

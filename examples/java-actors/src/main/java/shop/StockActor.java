@@ -1,11 +1,9 @@
 package shop;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 
-@Strict
 @StateVersion(1)
 public class StockActor extends Actor<StockActor.State> implements Stock {
   public record State(long reserved) {}

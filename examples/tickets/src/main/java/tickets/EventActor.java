@@ -2,7 +2,6 @@ package tickets;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Gives each seat to one order. The seats are entries, so a sale writes only its own. */
-@Strict
 public class EventActor extends Actor<EventActor.State> implements Event {
   public record State(int seats, BigDecimal price) {}
 

@@ -2,7 +2,6 @@ package tickets;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Refusals;
-import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateVersion;
@@ -13,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
-@Strict
 @Refusals
 @StateVersion(1)
 public class OrderActor extends Actor<OrderActor.State> implements Order {

@@ -21,8 +21,7 @@ import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.actor.scope.OperationScope;
-import io.holdfast.actor.scope.Recorder;
-import io.holdfast.actor.scope.Recorder.Recorded;
+import io.holdfast.actor.scope.TypedCall;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
@@ -42,12 +41,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * A durable object of your own, one for each key. Extend this class, and implement an interface that is marked {@link
- * SharedType}. Mark the class {@link Strict}. The first call of {@code TYPE/KEY} makes the actor.
+ * SharedType}. The first call of {@code TYPE/KEY} makes the actor.
  *
  * <pre>{@code
  * public class CartActor extends Actor<CartActor.State> implements Cart {
@@ -136,12 +134,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
   /** The state, with the changes that the running operation has made so far. */
   @SuppressWarnings("unchecked") // it is of the record that the class declares
   protected final S state() {
-    return (S) object().operationOf(this).state();
+    return (S) scope().state();
   }
 
   /** Replaces the state. It is stored when the operation has succeeded. */
   protected final void setState(S state) {
-    changing().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
+    scope().setState(Objects.requireNonNull(state, "the state is null; to remove it, call delete()"));
   }
 
   /**
@@ -149,7 +147,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * not run. The next call finds the initial state.
    */
   protected final void delete() {
-    changing().delete(this::initial);
+    scope().delete(this::initial);
   }
 
   /**
@@ -181,51 +179,42 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param operation such as {@code Stock::reserve}; its arguments follow
    */
   protected final <T> void send(Class<T> type, String key, Call0<? super T> operation) {
-    send(type, key, (Consumer<? super T>) operation);
+    scope().send(type, key, operation);
   }
 
   /** The same with one argument. */
   protected final <T, A> void send(Class<T> type, String key, Call1<? super T, A> operation, A a, Void... none) {
-    changing().send(type, key, operation, a);
+    scope().send(type, key, operation, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void send(Class<T> type, String key, Call2<? super T, A, B> operation, A a, B b,
       Void... none) {
-    changing().send(type, key, operation, a, b);
+    scope().send(type, key, operation, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void send(Class<T> type, String key, Call3<? super T, A, B, C> operation, A a, B b, C c,
       Void... none) {
-    changing().send(type, key, operation, a, b, c);
+    scope().send(type, key, operation, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void send(Class<T> type, String key, Call4<? super T, A, B, C, D> operation, A a, B b,
       C c, D d, Void... none) {
-    changing().send(type, key, operation, a, b, c, d);
+    scope().send(type, key, operation, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void send(Class<T> type, String key, Call5<? super T, A, B, C, D, E> operation,
       A a, B b, C c, D d, E e, Void... none) {
-    changing().send(type, key, operation, a, b, c, d, e);
+    scope().send(type, key, operation, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void send(Class<T> type, String key,
       Call6<? super T, A, B, C, D, E, F> operation, A a, B b, C c, D d, E e, F f, Void... none) {
-    changing().send(type, key, operation, a, b, c, d, e, f);
-  }
-
-  /**
-   * The form of a class that is not {@link Strict}.
-   *
-   * @param message runs at once, and calls an operation of the proxy that it is given
-   */
-  protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
-    changing().sendCallsOf(type, key, message);
+    scope().send(type, key, operation, a, b, c, d, e, f);
   }
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Call0)} does. */
@@ -243,53 +232,43 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Request0<? super T, R> operation,
       Void... none) {
-    return request(type, key, (Function<? super T, Future<R>>) operation);
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation));
   }
 
   /** The same with one argument. */
   protected final <T, A, R> PlannedRequest<R> request(Class<T> type, String key, Request1<? super T, A, R> operation,
       A a, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a));
   }
 
   /** The same with two arguments. */
   protected final <T, A, B, R> PlannedRequest<R> request(Class<T> type, String key,
       Request2<? super T, A, B, R> operation, A a, B b, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b));
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C, R> PlannedRequest<R> request(Class<T> type, String key,
       Request3<? super T, A, B, C, R> operation, A a, B b, C c, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c));
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D, R> PlannedRequest<R> request(Class<T> type, String key,
       Request4<? super T, A, B, C, D, R> operation, A a, B b, C c, D d, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d));
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E, R> PlannedRequest<R> request(Class<T> type, String key,
       Request5<? super T, A, B, C, D, E, R> operation, A a, B b, C c, D d, E e, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d, e));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d, e));
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F, R> PlannedRequest<R> request(Class<T> type, String key,
       Request6<? super T, A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f, Void... none) {
-    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d, e, f));
-  }
-
-  /**
-   * The form of a class that is not {@link Strict}.
-   *
-   * @param call runs at once, calls one operation of the proxy that it is given, and returns its {@code Future}
-   */
-  protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Function<? super T, Future<R>> call,
-      Void... none) {
-    return planRequest(type, key, changing().recording.request(Recorder.model(type), call));
+    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d, e, f));
   }
 
   /**
@@ -313,50 +292,41 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param method may declare checked exceptions; its arguments follow
    */
   protected final <T> PlannedTask task(Class<T> type, Call0<? super T> method, Void... none) {
-    return task(type, (Consumer<? super T>) method);
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method));
   }
 
   /** The same with one argument. */
   protected final <T, A> PlannedTask task(Class<T> type, Call1<? super T, A> method, A a, Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a));
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> PlannedTask task(Class<T> type, Call2<? super T, A, B> method, A a, B b, Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b));
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> PlannedTask task(Class<T> type, Call3<? super T, A, B, C> method, A a, B b, C c,
       Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c));
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> PlannedTask task(Class<T> type, Call4<? super T, A, B, C, D> method, A a, B b, C c,
       D d, Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d));
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> PlannedTask task(Class<T> type, Call5<? super T, A, B, C, D, E> method, A a, B b,
       C c, D d, E e, Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d, e));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d, e));
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> PlannedTask task(Class<T> type, Call6<? super T, A, B, C, D, E, F> method, A a,
       B b, C c, D d, E e, F f, Void... none) {
-    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d, e, f));
-  }
-
-  /**
-   * The form of a class that is not {@link Strict}.
-   *
-   * @param call runs at once, and calls one method of the proxy that it is given. Only the arguments are kept
-   */
-  protected final <T> PlannedTask task(Class<T> type, Consumer<? super T> call, Void... none) {
-    return planTask(changing().recording.task(Recorder.modelOfTasks(type), call));
+    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d, e, f));
   }
 
   /**
@@ -365,25 +335,21 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final void cancelTask(String name, Void... none) {
     effects().cancelTask(name);
-    if (object().home().data().outcomes().named(name).isEmpty()) {
-      object().requireCancelIsMeant();
-    }
   }
 
-  private <R> PlannedRequest<R> planRequest(Class<?> type, String key, Recorded made) {
-    OperationScope now = changing();
-    return planned(now.effects.send(made.unchangedTo(now.nameOf(type, key), object().strictness()), true),
-        made.result());
+  private <R> PlannedRequest<R> planRequest(Class<?> type, String key, TypedCall made) {
+    OperationScope now = scope();
+    return planned(now.effects.send(made.to(now.nameOf(type, key)), true), made.result());
   }
 
-  private PlannedTask planTask(Recorded made) {
+  private PlannedTask planTask(TypedCall made) {
     Effects effects = effects();
-    Outgoing task = effects.task(made.unchangedTo(made.type().name(), object().strictness()), TaskTerms.DEFAULT);
+    Outgoing task = effects.task(made.to(made.type().name()), TaskTerms.DEFAULT);
     return new PlannedTask(planned(task, made.result()), effects);
   }
 
   private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {
-    return new PlannedRequest<>(outgoing, object().home().actorClass().type().model(), result, this::changing);
+    return new PlannedRequest<>(outgoing, object().home().actorClass().type().model(), result, this::scope);
   }
 
   /**
@@ -393,14 +359,14 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param question calls an operation of the proxy that it is given, and returns its {@code Future}
    */
   protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
-    String target = object().operationOf(this).nameOf(type, key);
-    return question.apply(type.cast(TypedProxies.of(Recorder.model(type), object().strictness(),
-        (operation, arguments) -> changing().ask(target, operation.name(), arguments))));
+    String target = scope().nameOf(type, key);
+    return question.apply(type.cast(TypedProxies.of(TypedProxies.model(type),
+        (operation, arguments) -> scope().ask(target, operation.name(), arguments))));
   }
 
   /** Asks any object by its name, as {@link #ask(Class, String, Function)} does. */
   protected final Future<Value> ask(ObjectCall question) {
-    return changing().ask(question.object(), question.op(), Arguments.of(question.args()));
+    return scope().ask(question.object(), question.op(), Arguments.of(question.args()));
   }
 
   // ---------------------------------------------------------------- reminders
@@ -450,53 +416,43 @@ public abstract class Actor<S extends Record> implements Cloneable {
     remind(name, now().plus(delay), operation, a, b, c, d, e, f);
   }
 
-  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
-  protected final <T> void remind(String name, Duration delay, Consumer<T> call) {
-    remind(name, now().plus(delay), call);
-  }
-
   /** As {@link #remind(String, Duration, Call0)}, at a time. */
   protected final <T> void remind(String name, Instant time, Call0<T> operation) {
-    remind(name, time, (Consumer<T>) operation);
+    remindAt(name, time, scope().ownCall(operation));
   }
 
   /** The same with one argument. */
   protected final <T, A> void remind(String name, Instant time, Call1<T, A> operation, A a, Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a));
+    remindAt(name, time, scope().ownCall(operation, a));
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void remind(String name, Instant time, Call2<T, A, B> operation, A a, B b, Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a, b));
+    remindAt(name, time, scope().ownCall(operation, a, b));
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void remind(String name, Instant time, Call3<T, A, B, C> operation, A a, B b, C c,
       Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a, b, c));
+    remindAt(name, time, scope().ownCall(operation, a, b, c));
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void remind(String name, Instant time, Call4<T, A, B, C, D> operation, A a, B b, C c,
       D d, Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a, b, c, d));
+    remindAt(name, time, scope().ownCall(operation, a, b, c, d));
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void remind(String name, Instant time, Call5<T, A, B, C, D, E> operation, A a, B b,
       C c, D d, E e, Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a, b, c, d, e));
+    remindAt(name, time, scope().ownCall(operation, a, b, c, d, e));
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void remind(String name, Instant time, Call6<T, A, B, C, D, E, F> operation,
       A a, B b, C c, D d, E e, F f, Void... none) {
-    remindAt(name, time, changing().ownCall(operation, a, b, c, d, e, f));
-  }
-
-  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
-  protected final <T> void remind(String name, Instant time, Consumer<T> call) {
-    remindAt(name, time, changing().ownCallOf(call));
+    remindAt(name, time, scope().ownCall(operation, a, b, c, d, e, f));
   }
 
   private void remindAt(String name, Instant time, ObjectCall call) {
@@ -510,47 +466,42 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param period 100 ms or more
    */
   protected final <T> void remindEvery(String name, Duration period, Call0<T> operation) {
-    remindEvery(name, period, (Consumer<T>) operation);
+    remindRepeatedly(name, period, scope().ownCall(operation));
   }
 
   /** The same with one argument. */
   protected final <T, A> void remindEvery(String name, Duration period, Call1<T, A> operation, A a, Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a));
+    remindRepeatedly(name, period, scope().ownCall(operation, a));
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void remindEvery(String name, Duration period, Call2<T, A, B> operation, A a, B b,
       Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a, b));
+    remindRepeatedly(name, period, scope().ownCall(operation, a, b));
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void remindEvery(String name, Duration period, Call3<T, A, B, C> operation, A a, B b,
       C c, Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c));
+    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c));
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void remindEvery(String name, Duration period, Call4<T, A, B, C, D> operation, A a,
       B b, C c, D d, Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d));
+    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d));
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void remindEvery(String name, Duration period, Call5<T, A, B, C, D, E> operation,
       A a, B b, C c, D d, E e, Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d, e));
+    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d, e));
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void remindEvery(String name, Duration period,
       Call6<T, A, B, C, D, E, F> operation, A a, B b, C c, D d, E e, F f, Void... none) {
-    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d, e, f));
-  }
-
-  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
-  protected final <T> void remindEvery(String name, Duration period, Consumer<T> call) {
-    remindRepeatedly(name, period, changing().ownCallOf(call));
+    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d, e, f));
   }
 
   private void remindRepeatedly(String name, Duration period, ObjectCall call) {
@@ -559,7 +510,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** When the reminder of this name comes next; empty if there is none. */
   protected final Optional<Instant> reminder(String name) {
-    return Optional.ofNullable(object().operationOf(this).effects.reminder(name))
+    return Optional.ofNullable(scope().effects.reminder(name))
         .map(set -> Instant.ofEpochMilli(set.atMs()));
   }
 
@@ -570,19 +521,16 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   // ---------------------------------------------------------------- the host
 
-  /** For code that is about to change, send or ask something. */
-  private OperationScope changing() {
-    OperationScope now = object().operationOf(this);
-    now.recording.noteEffect();
-    return now;
+  private OperationScope scope() {
+    return object().operationOf(this);
   }
 
   private Effects effects() {
-    return changing().effects;
+    return scope().effects;
   }
 
   final EntryEffects entryEffects() {
-    return changing().entries();
+    return scope().entries();
   }
 
   final Map<String, EntryForm> declaredEntries() {

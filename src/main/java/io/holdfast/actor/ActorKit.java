@@ -12,7 +12,6 @@ import io.holdfast.actor.preflight.Preflight;
 import io.holdfast.actor.preflight.Review;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.state.ActorMigration;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.Migrate;
@@ -50,7 +49,6 @@ import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -155,9 +153,7 @@ public final class ActorKit<T> {
 
   private <O> O proxy(Class<O> type, String otherKey, IdempotencyKey idempotencyKey) {
     String target = ActorNames.of(type, otherKey);
-    ActorClass code = classes.find(ActorNames.type(target));
-    Strictness strictness = code instanceof JavaActorClass own ? own.state.strictness() : Strictness.of(type);
-    return type.cast(TypedProxies.of(Recorder.model(type), strictness, (operation, arguments) -> {
+    return type.cast(TypedProxies.of(TypedProxies.model(type), (operation, arguments) -> {
       if (!table.covers(target)) {
         throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "
             + "ActorKit.of(Actors.of(…), …)");
@@ -381,7 +377,7 @@ public final class ActorKit<T> {
     return table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
   }
 
-  /** The warnings that {@code holdfast top} would show for the kit's classes, each once. See {@link Strict}. */
+  /** The warnings that {@code holdfast top} would show for the kit's classes, each once. */
   public List<String> warnings() {
     return table.use().stream().flatMap(use -> use.warnings().stream()).toList();
   }

@@ -1,11 +1,7 @@
 package io.holdfast.actor;
 
-import io.holdfast.actor.scope.Recorder;
 import io.vertx.core.Future;
 import java.io.Serializable;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * A reference to a method of an interface, such as {@code Stock::reserve}, for a call that runs later. The arguments
@@ -15,41 +11,23 @@ import java.util.function.Function;
  * send(Stock.class, sku, Stock::reserve, key(), count);
  * }</pre>
  *
- * <p>Holdfast reads which method is meant, and does not run the reference. A lambda in its place is refused, except
- * where a {@code Consumer} or a {@code Function} is taken, too, and the class is not {@link Strict}. You need these
- * types only to pass a reference through a method of your own. The digit is the number of the method's parameters.
+ * <p>Holdfast reads which method is meant, and does not run the reference. A lambda in its place is refused. You need
+ * these types only to pass a reference through a method of your own. The digit is the number of the method's
+ * parameters.
  */
 public interface MethodRef extends Serializable {
   /** A method of {@code T} that takes no arguments. */
   @FunctionalInterface
-  interface Call0<T> extends MethodRef, Consumer<T> {
+  interface Call0<T> extends MethodRef {
     /** Calls the method. */
     void call(T target) throws Throwable;
-
-    @Override
-    default void accept(T target) {
-      try {
-        call(target);
-      } catch (Throwable thrown) {
-        throw Recorder.unchecked(thrown);
-      }
-    }
   }
 
   /** A method of {@code T} that takes one argument. */
   @FunctionalInterface
-  interface Call1<T, A> extends MethodRef, BiConsumer<T, A> {
+  interface Call1<T, A> extends MethodRef {
     /** Calls the method. */
     void call(T target, A a) throws Throwable;
-
-    @Override
-    default void accept(T target, A a) {
-      try {
-        call(target, a);
-      } catch (Throwable thrown) {
-        throw Recorder.unchecked(thrown);
-      }
-    }
   }
 
   /** A method of {@code T} that takes two arguments. */
@@ -89,18 +67,9 @@ public interface MethodRef extends Serializable {
 
   /** An operation of {@code T} that takes no arguments, and has the result {@code R}. */
   @FunctionalInterface
-  interface Request0<T, R> extends MethodRef, Function<T, Future<R>> {
+  interface Request0<T, R> extends MethodRef {
     /** Calls the operation. */
     Future<R> call(T target) throws Throwable;
-
-    @Override
-    default Future<R> apply(T target) {
-      try {
-        return call(target);
-      } catch (Throwable thrown) {
-        throw Recorder.unchecked(thrown);
-      }
-    }
   }
 
   /** An operation of {@code T} that takes one argument, and has the result {@code R}. */

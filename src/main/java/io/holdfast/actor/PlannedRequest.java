@@ -11,8 +11,6 @@ import io.holdfast.actor.scope.OperationScope;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
 import java.lang.reflect.Type;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -21,9 +19,6 @@ import java.util.function.Supplier;
  *
  * <p>Each is a {@link MethodRef method reference}. Up to three further arguments may stand beside it:
  * {@code then(Order::reserved, seat)} calls {@code reserved(result, seat)}.
- *
- * <p>A class that is not {@link Strict} may give a lambda. That is no callback: it runs at once, on a proxy, so it can
- * only pass the outcome on to one operation, and must not change or send anything.
  *
  * @param <R> the result
  */
@@ -46,7 +41,7 @@ public final class PlannedRequest<R> {
    * @param <T> the interface of the actor that makes the request
    */
   public <T> PlannedRequest<R> then(Call1<T, ? super R> continuation) {
-    return then((BiConsumer<T, ? super R>) continuation);
+    return thenWithResult(continuation);
   }
 
   /** The same with one further argument. */
@@ -66,7 +61,8 @@ public final class PlannedRequest<R> {
 
   /** The same for an operation that does not take the result. */
   public <T> PlannedRequest<R> then(Call0<T> continuation) {
-    return then((Consumer<T>) continuation);
+    open().then(Continuations.of(own, null, continuation));
+    return this;
   }
 
   /** The same with one argument. */
@@ -87,24 +83,13 @@ public final class PlannedRequest<R> {
     return this;
   }
 
-  /** The form of a class that is not {@link Strict}, with the result. */
-  public <T> PlannedRequest<R> then(BiConsumer<T, ? super R> continuation) {
-    open().then(Continuations.ofFunction(scope.get().recording, own, result, continuation));
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, without the result. */
-  public <T> PlannedRequest<R> then(Consumer<T> continuation) {
-    open().then(Continuations.ofFunction(scope.get().recording, own, continuation));
-    return this;
-  }
-
   /**
    * The operation that gets the error, in its first parameter.
    * {@link HoldfastException#is} tells it what was thrown. Without one, the error goes to {@link Actor#refused}.
    */
   public <T> PlannedRequest<R> orElse(Call1<T, HoldfastException> continuation) {
-    return orElse((BiConsumer<T, HoldfastException>) continuation);
+    open().orElse(Continuations.of(own, HoldfastException.class, continuation));
+    return this;
   }
 
   /** The same with one further argument. */
@@ -127,7 +112,8 @@ public final class PlannedRequest<R> {
 
   /** The same for an operation that does not take the error. */
   public <T> PlannedRequest<R> orElse(Call0<T> continuation) {
-    return orElse((Consumer<T>) continuation);
+    open().orElse(Continuations.of(own, null, continuation));
+    return this;
   }
 
   /** The same with one argument. */
@@ -145,18 +131,6 @@ public final class PlannedRequest<R> {
   /** The same with three arguments. */
   public <T, A, B, C> PlannedRequest<R> orElse(Call3<T, A, B, C> continuation, A a, B b, C c) {
     open().orElse(Continuations.of(own, null, continuation, a, b, c));
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, with the error. */
-  public <T> PlannedRequest<R> orElse(BiConsumer<T, HoldfastException> continuation) {
-    open().orElse(Continuations.ofFunction(scope.get().recording, own, HoldfastException.class, continuation));
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, without the error. */
-  public <T> PlannedRequest<R> orElse(Consumer<T> continuation) {
-    open().orElse(Continuations.ofFunction(scope.get().recording, own, continuation));
     return this;
   }
 

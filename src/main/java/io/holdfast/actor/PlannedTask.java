@@ -9,8 +9,6 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import java.time.Duration;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * A task of an actor, while the operation that makes it runs. Say here how it is tried, and which operations of that
@@ -62,7 +60,8 @@ public final class PlannedTask {
    * @throws HoldfastException.BadArguments if that parameter cannot take the result
    */
   public <T, R> PlannedTask then(Call1<T, R> continuation) {
-    return then((BiConsumer<T, R>) continuation);
+    request.thenWithResult(continuation);
+    return this;
   }
 
   /** The same with one further argument. */
@@ -85,7 +84,8 @@ public final class PlannedTask {
 
   /** The same for an operation that does not take the result. */
   public <T> PlannedTask then(Call0<T> continuation) {
-    return then((Consumer<T>) continuation);
+    request.then(continuation);
+    return this;
   }
 
   /** The same with one argument. */
@@ -106,25 +106,13 @@ public final class PlannedTask {
     return this;
   }
 
-  /** The form of a class that is not {@link Strict}, with the result. */
-  @SuppressWarnings("unchecked") // checked against the method of the task
-  public <T, R> PlannedTask then(BiConsumer<T, R> continuation) {
-    request.then((BiConsumer<T, Object>) continuation);
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, without the result. */
-  public <T> PlannedTask then(Consumer<T> continuation) {
-    request.then(continuation);
-    return this;
-  }
-
   /**
    * The operation that gets the error of the last attempt, in its first parameter.
    * {@link HoldfastException#is} tells it what was thrown. Without one, the error goes to {@link Actor#refused}.
    */
   public <T> PlannedTask orElse(Call1<T, HoldfastException> continuation) {
-    return orElse((BiConsumer<T, HoldfastException>) continuation);
+    request.orElse(continuation);
+    return this;
   }
 
   /** The same with one further argument. */
@@ -147,7 +135,8 @@ public final class PlannedTask {
 
   /** The same for an operation that does not take the error. */
   public <T> PlannedTask orElse(Call0<T> continuation) {
-    return orElse((Consumer<T>) continuation);
+    request.orElse(continuation);
+    return this;
   }
 
   /** The same with one argument. */
@@ -165,18 +154,6 @@ public final class PlannedTask {
   /** The same with three arguments. */
   public <T, A, B, C> PlannedTask orElse(Call3<T, A, B, C> continuation, A a, B b, C c) {
     request.orElse(continuation, a, b, c);
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, with the error. */
-  public <T> PlannedTask orElse(BiConsumer<T, HoldfastException> continuation) {
-    request.orElse(continuation);
-    return this;
-  }
-
-  /** The form of a class that is not {@link Strict}, without the error. */
-  public <T> PlannedTask orElse(Consumer<T> continuation) {
-    request.orElse(continuation);
     return this;
   }
 }

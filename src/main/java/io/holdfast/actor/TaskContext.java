@@ -9,11 +9,10 @@ import io.holdfast.actor.MethodRef.Call5;
 import io.holdfast.actor.MethodRef.Call6;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.MethodRefs;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.schema.Strictness;
+import io.holdfast.model.call.TypedProxies;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,12 +116,11 @@ public final class TaskContext {
   }
 
   private void deliver(Class<?> type, MethodRef operation, Object... arguments) {
-    if (!Recorder.model(type).name().equals(ActorNames.type(attempt.actor()))) {
+    if (!TypedProxies.model(type).name().equals(ActorNames.type(attempt.actor()))) {
       throw new BadArguments("this task reports to '" + attempt.actor() + "', which is no " + type.getSimpleName()
           + "; give the interface of the actor that has made the task");
     }
-    ObjectCall report = MethodRefs.call(Recorder.model(type), operation, arguments)
-        .to(attempt.actor(), Strictness.ALWAYS);
+    ObjectCall report = MethodRefs.call(TypedProxies.model(type), operation, arguments).to(attempt.actor());
     if (!run.isOver()) {
       run.loop().run(() -> run.report(report));
     }

@@ -9,7 +9,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names fields that the upgrade and the downgrade of a {@link Strict} actor leave as they are. An {@link Index} on such
+ * Names fields that the upgrade and the downgrade of an actor leave as they are. An {@link Index} on such
  * fields also serves the states and the readers of earlier versions. Put it on the actor's class, or on its interface.
  *
  * <p>A conversion that changes one of these fields fails, as if it had thrown. {@code holdfast preflight} finds that

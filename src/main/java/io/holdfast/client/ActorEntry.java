@@ -69,7 +69,7 @@ public final class ActorEntry<K, V> {
    * {@code Value}.
    */
   public StoredEntry stored() {
-    return view.shown(stored, readerOf(values));
+    return view.shown(stored);
   }
 
   /** All of this as one line of JSON. */

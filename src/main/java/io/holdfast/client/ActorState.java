@@ -107,7 +107,7 @@ public final class ActorState<S> {
 
   /**
    * All of this as data, in the version that {@link #state} has. The exception is a state that cannot be read without
-   * its conversion, such as an earlier one of a strict class: it is shown as it is stored.
+   * its conversion, such as one of an earlier version: it is shown as it is stored.
    */
   public StoredState stored() {
     return view.shown(stored, this::read);

@@ -35,21 +35,13 @@ final class TypedReader {
         throw new Failed("TypeError", error, List.of(stored), "");
       } else if (converted == null) {
         return maker.read(version == reader.version ? reader.own : reader.reads, version, stored);
-      } else if (prefersStored(version)) {
-        try {
-          return maker.read(reader.reads, version, stored);
-        } catch (IllegalArgumentException needsUpgrade) {
-          // the converted value is the only one, then
-        }
       }
       return maker.read(wanted == reader.version ? reader.own : reader.reads.in(wanted), wanted, converted);
     }
 
     /** The data that {@link #read} takes. A program that converts by the version must not convert a second time. */
-    StoredEntry shown(StoredEntry stored, ValueReader<?> maker) {
-      return !changes(stored.value()) || prefersStored(stored.version())
-          && isReadable(stored.version(), stored.value(), maker) ? stored
-          : new StoredEntry(stored.key(), wanted, converted);
+    StoredEntry shown(StoredEntry stored) {
+      return changes(stored.value()) ? new StoredEntry(stored.key(), wanted, converted) : stored;
     }
 
     /**
@@ -58,17 +50,13 @@ final class TypedReader {
      */
     StoredState shown(StoredState stored, ValueReader<?> maker) {
       Value state = stored.state().orElse(null);
-      return !changes(state) || prefersStored(stored.version()) || !isReadable(stored.version(), state, maker) ? stored
+      return !changes(state) || !isReadable(stored.version(), state, maker) ? stored
           : new StoredState(stored.actor(), stored.key(), stored.number(), wanted, Optional.of((DictValue) converted),
               stored.entries(), stored.changed());
     }
 
     private boolean changes(Value stored) {
       return converted != null && !converted.equals(stored);
-    }
-
-    private boolean prefersStored(long version) {
-      return version < wanted && reader.prefersStored;
     }
 
     private boolean isReadable(long version, Value stored, ValueReader<?> maker) {
@@ -85,7 +73,6 @@ final class TypedReader {
   final long version;
   private final ReadersClasses classes;
   private final List<Long> versions;
-  private final boolean prefersStored;
   private final TypedReads reads;
   private final TypedReads own;
 
@@ -95,7 +82,6 @@ final class TypedReader {
     versions = classes == null ? List.of() : classes.versions(reads);
     version = classes == null ? 0 : describe(false).versionBeside(reads.running() == null ? 0
         : reads.running().version());
-    prefersStored = classes != null && reads.prefersStored(classes);
     own = reads.in(version);
   }
 

@@ -86,8 +86,8 @@ final class Calls {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     Caller caller = caller(request, known, object);
     ClassApi api = apis.here(object);
-    boolean isStrict = api.schema() != null && api.schema().isStrict(); // else a caller could ask for tags to see more
-    boolean isShown = isStrict || (api.schema() != null || object.isEmpty()) && ObjectPaths.isPlain(request);
+    boolean isTyped = api.schema() != null; // then a caller cannot ask for tags to see more
+    boolean isShown = isTyped || object.isEmpty() && ObjectPaths.isPlain(request);
     CallData data = new CallData(CallTarget.of(object), operation, CommonNames.inDoubt(operation, arguments),
         isShown ? ShownResults.wantedBy(caller) : caller,
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(header -> allLines(request, header)),
@@ -95,7 +95,7 @@ final class Calls {
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     call.undeclared = new Encoder.Undeclared(showsUndeclared,
         (declared, name) -> dropped.add(ActorNames.type(object), operation, declared, name));
-    if (isStrict) {
+    if (isTyped) {
       call.answerWithin(api.operation(operation).result());
     }
     request.response().closeHandler(gone -> call.clientGone());

@@ -11,7 +11,6 @@ import io.holdfast.model.plain.ResultShape;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.model.reference.ReferenceForms;
 import io.holdfast.model.reference.ReferenceScope;
-import io.holdfast.schema.Strictness;
 import io.vertx.core.Future;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -43,7 +42,7 @@ record InterfaceReader(String typeName, JavaType type, ReferenceScope client) {
 
   private OperationModel declared(MethodForm form, boolean isTried) {
     Method method = form.method();
-    return new OperationModel(typeName, form, handleOf(method), isTried, Strictness.of(type.getRawClass()),
+    return new OperationModel(typeName, form, handleOf(method), isTried,
         isCommon(method) ? commonOverload(form) : CommonNames.isShared(form.name()) ? Arguments.BEST_FIT : null);
   }
 

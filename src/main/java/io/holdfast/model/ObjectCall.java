@@ -3,7 +3,6 @@ package io.holdfast.model;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.TypedProxies;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ public record ObjectCall(String object, String op, Value args) {
     List<ObjectCall> calls = new ArrayList<>(1);
     Future<?> returned = call.apply(view.cast(TypedProxies.withObjects(type, (operation, arguments) -> {
       calls.add(new ObjectCall(name, operation.name(),
-          operation.inOneValue(TypedProxies.values(type, operation, arguments, Strictness.ALWAYS))));
+          operation.inOneValue(TypedProxies.values(type, operation, arguments))));
       return later;
     })));
     if (calls.size() != 1 || returned != later) {

@@ -18,7 +18,6 @@ import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.model.plain.TypeArguments;
 import io.holdfast.model.reference.ReferenceScope;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -69,7 +68,6 @@ public final class OperationModel {
   private final boolean answersWithData;
   private final boolean triesArguments;
   private final boolean triesResult;
-  private final Strictness strictness;
   private final LazyHandle handle;
   private final int waitParameter;
   private final PlainMethod plain; // null unless a plain class has it
@@ -85,27 +83,24 @@ public final class OperationModel {
    *
    * @param direct null if this side only calls it
    * @param isTried whether to check that arguments and results arrive as they are
-   * @param strictness of the declaration
    */
-  OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, Strictness strictness,
-      String overload) {
-    this(typeName, form, direct, isTried, strictness, overload, null, null);
+  OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, String overload) {
+    this(typeName, form, direct, isTried, overload, null, null);
   }
 
   /** An operation of a caller's interface for a plain class. */
   OperationModel(String typeName, MethodForm form, JavaType view, String overload) {
-    this(typeName, form, null, false, Strictness.of(view.getRawClass()), overload, TypeArguments.textOf(view), null);
+    this(typeName, form, null, false, overload, TypeArguments.textOf(view), null);
   }
 
   /** An operation of a plain class. */
-  OperationModel(String typeName, PlainMethod plain, Strictness strictness) {
-    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, plain);
+  OperationModel(String typeName, PlainMethod plain) {
+    this(typeName, plain.form(), plain.handle(), false, null, null, plain);
   }
 
-  private OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried,
-      Strictness strictness, String overload, String typeArguments, PlainMethod plain) {
+  private OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, String overload,
+      String typeArguments, PlainMethod plain) {
     this.typeArguments = typeArguments;
-    this.strictness = strictness;
     this.overload = overload;
     this.plain = plain;
     overloads = null;
@@ -170,7 +165,6 @@ public final class OperationModel {
     answersWithData = false;
     triesArguments = false;
     triesResult = false;
-    strictness = Strictness.ALWAYS;
     waitParameter = -1;
     handle = null;
   }
@@ -381,26 +375,26 @@ public final class OperationModel {
   }
 
   /** Checks an argument of a call that is to be stored: one that its own class cannot read would wait for ever. */
-  public void checkArgumentIsReadable(int index, Value value, Strictness sender) {
+  public void checkArgumentIsReadable(int index, Value value) {
     if (triesArguments && value != null) {
-      checkIsReadable("An argument", fromActors().models().get(index).conversion(), value, sender);
+      checkIsReadable("An argument", fromActors().models().get(index).conversion(), value);
     }
   }
 
   /** The same for a result that goes to a continuation. */
-  public void checkResultIsReadable(Object object, Strictness sender) {
+  public void checkResultIsReadable(Object object) {
     if (triesResult) {
-      checkIsReadable("The result", result, resultValue(object), sender);
+      checkIsReadable("The result", result, resultValue(object));
     }
   }
 
-  private void checkIsReadable(String what, Conversion conversion, Value value, Strictness sender) {
+  private void checkIsReadable(String what, Conversion conversion, Value value) {
     try {
       conversion.toJava(value);
-    } catch (RuntimeException unreadable) { // its message may have data, which no warning may
-      String risk = what + " of " + name + " cannot be read back by its own class, so a receiver in Java would wait "
-          + "for ever. Check the constructor and the annotations of that class";
-      sender.refuseOrWarn(risk, () -> new BadArguments(risk + " (" + unreadable.getMessage() + ")"));
+    } catch (RuntimeException unreadable) {
+      throw new BadArguments(what + " of " + name + " cannot be read back by its own class, so a receiver in Java "
+          + "would wait for ever. Check the constructor and the annotations of that class (" + unreadable.getMessage()
+          + ")");
     }
   }
 
@@ -436,12 +430,12 @@ public final class OperationModel {
         : limitsResult ? ResultLimit.convert(object, result::toValue) : result.toValue(object);
   }
 
-  /** @throws Failed if a caller in Java would get something else than this result of a strict class */
-  public void checkResultArrives(Object object, Strictness sender) {
+  /** @throws Failed if a caller in Java would get something else than this result */
+  public void checkResultArrives(Object object) {
     try {
       if (triesResult) {
-        Value value = RecordForm.checked(sender, () -> resultValue(object));
-        report("The result", RoundTrip.lossOnArrival(object, value, result), sender);
+        Value value = RecordForm.checked(() -> resultValue(object));
+        requireNoLoss(RoundTrip.lossOnArrival(object, value, result));
       }
     } catch (ResultLimit.Oversized e) {
       throw e.afterUndoOf(name);
@@ -451,16 +445,15 @@ public final class OperationModel {
     }
   }
 
-  private void report(String what, String loss, Strictness sender) {
+  private static void requireNoLoss(String loss) {
     if (loss != null) {
-      sender.refuseOrWarn(what + " of " + name + " does not arrive as it was sent: " + loss,
-          () -> new IllegalArgumentException(loss));
+      throw new IllegalArgumentException(loss);
     }
   }
 
   private Object convert(Value value) {
     try {
-      return result.toJava(versions == null ? value : versions.result(value, strictness));
+      return result.toJava(versions == null ? value : versions.result(value));
     } catch (RuntimeException | StackOverflowError e) { // a user's constructor may refuse it too
       Optional<List<?>> some = method != null && value instanceof ListValue list
           ? UnfitRecords.convert(method, result, list) : Optional.empty();
@@ -490,14 +483,9 @@ public final class OperationModel {
   /**
    * Converts the arguments of a typed proxy's method to values.
    *
-   * @throws IllegalArgumentException when one has no value, or would not arrive as it is at a strict declaration
+   * @throws IllegalArgumentException when one has no value, or would not arrive as it is
    */
   public Arguments arguments(Object[] objects) {
-    return arguments(objects, strictness);
-  }
-
-  /** The same for a call that an actor makes, which may be strict itself. */
-  public Arguments arguments(Object[] objects, Strictness sender) {
     if (objects == null || objects.length == 0) {
       return Arguments.none().forOverload(overload).withTypeArguments(typeArguments);
     }
@@ -509,20 +497,19 @@ public final class OperationModel {
     }
     Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {
-      values[i] = argument(i, objects[i], sender);
+      values[i] = argument(i, objects[i]);
     }
     return Arguments.positional(values).forOverload(overload).withTypeArguments(typeArguments);
   }
 
   /** One of them, by its position. */
-  public Value argument(int index, Object object, Strictness sender) {
+  public Value argument(int index, Object object) {
     Conversion conversion = parameters.models().get(index).conversion();
     if (!triesArguments) {
       return Rings.toValue(conversion, object);
     }
-    Strictness stricter = strictness.isStrict() ? strictness : sender;
-    Value value = RecordForm.checked(stricter, () -> Rings.toValue(conversion, object));
-    report("An argument", RoundTrip.lossOnArrival(object, value, conversion), stricter);
+    Value value = RecordForm.checked(() -> Rings.toValue(conversion, object));
+    requireNoLoss(RoundTrip.lossOnArrival(object, value, conversion));
     return value;
   }
 

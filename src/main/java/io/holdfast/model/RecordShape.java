@@ -16,7 +16,6 @@ import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.schema.ImpliedDefaults;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.RecordEntries;
@@ -199,8 +198,7 @@ public final class RecordShape implements Conversion {
     }
     Map<Value, Value> all = new LinkedHashMap<>(item.entries());
     try {
-      all.put(STATE, new ReadPolicy(ReadFor.TYPED_READ, Strictness.around(state), List::of)
-          .read(stored, JavaSchemas.of(state)));
+      all.put(STATE, new ReadPolicy(ReadFor.TYPED_READ, List::of).read(stored, JavaSchemas.of(state)));
     } catch (IllegalArgumentException unfit) {
       throw new IllegalArgumentException(unfit.getMessage() + ". 'holdfast migrate' sends the states again, in the "
           + "form of their class", unfit);

@@ -29,8 +29,9 @@ import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Type;
+import io.holdfast.schema.Warnings;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StateJson;
 import io.holdfast.value.Value;
@@ -56,6 +57,8 @@ public final class StateModel {
   private static final int DEPTH_IN_FACT = 2;
   private static final String OLDER = "this version of the class is older than the state; run the newer class here, "
       + "or let a host that has it lead ('holdfast cluster move'). To roll back, run 'holdfast migrate --to' there";
+  /** The warnings of a class that is not deployed as a class of actors. They go only to the log. */
+  private static final ClassValue<Warnings> OF_CLASS = new PerClass<>(type -> new Warnings());
 
   private final Class<?> type;
   private final long version;
@@ -67,9 +70,9 @@ public final class StateModel {
   private final boolean mayShareLists; // with the user's code, so an earlier value may have changed since
   private final boolean upgrades;
   private final boolean isOfActor;
-  private final Strictness strictness;
+  private final Warnings warnings;
 
-  private StateModel(Class<?> type, Class<?> record, long version, boolean isOfActor, Strictness strictness) {
+  private StateModel(Class<?> type, Class<?> record, long version, boolean isOfActor, Warnings warnings) {
     if (version < 1) {
       throw new IllegalArgumentException(type.getName() + " is marked @StateVersion(" + version
           + "); versions start at 1");
@@ -77,7 +80,7 @@ public final class StateModel {
     this.type = type;
     this.version = version;
     this.isOfActor = isOfActor;
-    this.strictness = strictness;
+    this.warnings = warnings;
     recordClass = record;
     Conversions parts = isOfActor ? new Conversions(Conversions.TypeUse.STATE_OF_ACTOR)
         : new Conversions(Conversions.TypeUse.ANY, RemoteTypes::isRemoteOrListener);
@@ -111,7 +114,7 @@ public final class StateModel {
       throw new IllegalArgumentException(type.getName() + " implements StateForm but has no version; mark it "
           + "@StateVersion(1)");
     }
-    return new StateModel(type, recordOf(type), version.value(), false, Strictness.of(type));
+    return new StateModel(type, recordOf(type), version.value(), false, OF_CLASS.get(type));
   }
 
   /** As {@link #of}, for an instance that lives in memory. Nothing of it is stored, so it needs no version. */
@@ -122,7 +125,7 @@ public final class StateModel {
   /** As {@link #of}, for a singleton or a durable object. Without {@link StateVersion} its version is 1. */
   public static StateModel ofStanding(Class<?> type) {
     StateVersion version = type.getAnnotation(StateVersion.class);
-    return new StateModel(type, recordOf(type), version == null ? 1 : version.value(), false, Strictness.of(type));
+    return new StateModel(type, recordOf(type), version == null ? 1 : version.value(), false, OF_CLASS.get(type));
   }
 
   /**
@@ -131,13 +134,13 @@ public final class StateModel {
    * @throws IllegalArgumentException when a component of the record can never be a value
    */
   public static StateModel ofActor(Class<?> type, Class<?> record) {
-    return ofActor(type, record, Strictness.of(type));
+    return ofActor(type, record, OF_CLASS.get(type));
   }
 
   /** The same for a class that is deployed, and has its own warnings. */
-  public static StateModel ofActor(Class<?> type, Class<?> record, Strictness strictness) {
+  public static StateModel ofActor(Class<?> type, Class<?> record, Warnings warnings) {
     StateVersion version = type.getAnnotation(StateVersion.class);
-    return new StateModel(type, record, version == null ? 1 : version.value(), true, strictness);
+    return new StateModel(type, record, version == null ? 1 : version.value(), true, warnings);
   }
 
   private static Class<?> recordOf(Class<?> type) {
@@ -157,7 +160,7 @@ public final class StateModel {
 
   private Conversion shapeOf(Class<?> state, Conversions parts) {
     boolean isOneValue = JacksonMarks.isOneValue(state);
-    if (isOneValue && state.getRecordComponents().length > 1 && strictness.isStrict()) { // nothing is lost
+    if (isOneValue && state.getRecordComponents().length > 1) {
       throw new IllegalArgumentException("the state " + state.getName() + " has a @JsonValue, but a state is stored by "
           + "its components; remove the annotation");
     }
@@ -165,7 +168,7 @@ public final class StateModel {
       JavaType record = TypeFactory.defaultInstance().constructType(state);
       Conversion shape = isOneValue ? new RecordShape(record, parts) : parts.record(record); // a state is a dict
       StoredKind.ofComponents(state);
-      if (strictness.isStrict() && RecordForm.current() != RecordForm.PLAIN) {
+      if (RecordForm.current() != RecordForm.PLAIN) {
         parts.requireUsableAnnotations();
       }
       return parts.annotatedRecords().isEmpty() && ClassFields.isFlat(state) ? shape : new StateConversion(shape);
@@ -220,8 +223,8 @@ public final class StateModel {
     return recordClass;
   }
 
-  public Strictness strictness() {
-    return strictness;
+  public Warnings warnings() {
+    return warnings;
   }
 
   /** The class's {@link StateVersion}. */
@@ -256,21 +259,17 @@ public final class StateModel {
     /** To compare states: 1 and 1.0 are equal values, but different states. Null if {@link StateJson#isBrief}. */
     private final byte[] json;
     private final SortedParts sorted;
-    private final Map<Value, SortedParts.Sorting> sortings; // by the identity of the parts
     private Object state;
     private Object spare; // read from the parts, and given to nobody yet; null if there is none
-    private boolean isLossy; // a call has left more in the record than a copy would have, and the class is not strict
     private boolean isOfCall; // a call has left it. Otherwise it was there before, and must open whatever it lacks
     private StateForm<Record> owner; // null unless it is of a plain class
     private Set<Loss> standing = Set.of(); // no call has made these. They do no harm until the state is stored
     private Set<Loss> excused = Set.of(); // these do no harm even then
 
-    private Written(Object state, DictValue parts, SortedParts sorted, Map<Value, SortedParts.Sorting> sortings,
-        byte[] json) {
+    private Written(Object state, DictValue parts, SortedParts sorted, byte[] json) {
       this.state = state;
       this.parts = parts;
       this.sorted = sorted;
-      this.sortings = sortings;
       this.json = json;
     }
 
@@ -288,13 +287,9 @@ public final class StateModel {
     }
 
     public boolean isSameAs(Written other) {
-      return hasSameParts(other) && sorted.equals(other.sorted);
-    }
-
-    /** As {@link #isSameAs}, whichever maps and sets are sorted. */
-    public boolean hasSameParts(Written other) {
-      return other != null && (json == null || other.json == null ? StateJson.isSurelySame(parts, other.parts)
-          : Arrays.equals(json, other.json));
+      return other != null && sorted.equals(other.sorted)
+          && (json == null || other.json == null ? StateJson.isSurelySame(parts, other.parts)
+              : Arrays.equals(json, other.json));
     }
   }
 
@@ -337,36 +332,34 @@ public final class StateModel {
 
   /**
    * The same state for the next operation, in a record that no earlier one can reach: a callback that has outlived its
-   * operation may still change a list that it took from the state. But a record that has more than its copy is used
-   * until the actor is unloaded, as in version 0.3.
+   * operation may still change a list that it took from the state.
    *
    * @param isStored whether the journal has it in this form
    * @return null if the state has to be loaded anew
    */
   public Written forNext(Written last, boolean isStored) {
-    if (isImmutable || last.isLossy) {
+    if (isImmutable) {
       return last;
     }
     return isStored && showsChanges
-        ? new Written(last.spare != null ? last.spare : copyOf(last), last.parts, last.sorted, last.sortings, last.json)
+        ? new Written(last.spare != null ? last.spare : copyOf(last), last.parts, last.sorted, last.json)
         : null;
   }
 
-  /** A strict class must not rely on the parts that are stored against its annotations. */
+  /** A class must not rely on the parts that are stored against its annotations. */
   private Object copyToCheck(Written written) {
-    return copyOf(strictness.isStrict() && !showsChanges
-        ? RecordForm.checked(strictness, () -> toWritten(written.state, written)) : written);
+    return copyOf(showsChanges ? written : RecordForm.checked(() -> toWritten(written.state, written)));
   }
 
   private Object copyOf(Written written) {
-    return written.sorted.toJava(shape::toJava, written.parts, written.sortings, strictness);
+    return written.sorted.toJava(shape::toJava, written.parts);
   }
 
   /**
    * Converts the state that a call of an actor has left.
    *
    * @param before the state that the call found
-   * @throws Failed as {@link #write(Supplier)}, and if the call of a strict class has changed only what is not written
+   * @throws Failed as {@link #write(Supplier)}, and if the call has changed only what is not written
    */
   public Written write(Supplier<?> source, Written before) {
     return after(before, convert(source, before));
@@ -396,9 +389,9 @@ public final class StateModel {
   private Written toWritten(Object state, Written before) {
     DictValue earlier = before == null ? null : before.parts;
     SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, earlier, state)
-        : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
+        : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE);
     if (noted.value() instanceof DictValue parts) {
-      return new Written(state, parts, noted.sorted(), noted.sortings(),
+      return new Written(state, parts, noted.sorted(),
           StateJson.isBrief(parts) ? null : StateJson.encode(parts, DEPTH_IN_FACT, mayShareLists ? null : earlier));
     }
     throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
@@ -409,14 +402,14 @@ public final class StateModel {
     written.excused = before.excused;
     if (written.isSameAs(before)) {
       written.standing = before.standing;
-      if (written.standing != null && (!showsChanges || before.isLossy || written.state != before.state)) {
+      if (written.standing != null && (!showsChanges || written.state != before.state)) {
         requireComesBack(written, written.standing);
       }
     }
     return written;
   }
 
-  /** @throws HoldfastException when the state is too large, unreadable, or of a strict class and would not come back */
+  /** @throws HoldfastException when the state is too large, unreadable, or would not come back */
   public Written requireStorable(Written state) {
     return requireStorable(state, MOST_BYTES, null);
   }
@@ -448,18 +441,14 @@ public final class StateModel {
         return;
       }
       CopyCheck check = CopyCheck.between(written.state, copy);
-      if (check.split() != null && !isOfActor) { // harmless if nobody changes it, so not even a strict class refuses it
-        strictness.advise("In the state, " + check.split() + " that is also in another place, and would be two "
+      if (check.split() != null && !isOfActor) { // harmless if nobody changes it
+        warnings.advise("In the state, " + check.split() + " that is also in another place, and would be two "
             + "objects after a restart. Keep it in one place, and its key in the other.");
       }
       if (!check.losses().isEmpty()) {
         List<Loss> made = check.losses().stream()
             .filter(loss -> !harmless.contains(loss) && !written.excused.contains(loss)).toList();
-        if (!strictness.isStrict()) {
-          written.isLossy = !made.isEmpty();
-          made.stream().map(Loss::what).distinct().forEach(what ->
-              strictness.warn("A part of the state may be lost when it is next loaded: " + what));
-        } else if (!made.isEmpty() && !isMendedByRestore(written, copy, made)) {
+        if (!made.isEmpty() && !isMendedByRestore(written, copy, made)) {
           throw new IllegalStateException(made.get(0).what());
         }
       } else if (check.widens()) {
@@ -509,7 +498,7 @@ public final class StateModel {
    * @throws Unavailable when this class cannot take the state. Another version of it can, so nothing is lost
    */
   public void read(long keptVersion, DictValue parts, Upgrade upgrade, Consumer<Object> taker) {
-    read(keptVersion, parts, SortedParts.NONE, new ReadPolicy(ReadFor.STORAGE, strictness, List::of), upgrade, taker);
+    read(keptVersion, parts, SortedParts.NONE, reader(ReadFor.STORAGE, List.of()), upgrade, taker);
   }
 
   /**
@@ -523,7 +512,7 @@ public final class StateModel {
   }
 
   private ReadPolicy reader(ReadFor purpose, List<ClassSchema> known) {
-    return new ReadPolicy(purpose, strictness, ReadPolicy.among(known, ClassSchema::state));
+    return ReadPolicy.of(purpose, warnings, known, ClassSchema::state);
   }
 
   /** Returns the components at the top of a stored state of this version that the class has under no name. */
@@ -562,8 +551,7 @@ public final class StateModel {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
-      return sorted.toJava(value -> shape.toJava(reader.read(value, schema, SortedParts::carry)), parts, Map.of(),
-          strictness);
+      return sorted.toJava(value -> shape.toJava(reader.read(value, schema, SortedParts::carry)), parts);
     }
     Object state = UpgradeParts.apply(parts, reader, map -> upgrade.convert(keptVersion, (Map<String, Object>) map));
     if (state == null) {

@@ -14,7 +14,6 @@ import io.holdfast.model.plain.Signatures;
 import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.schema.ClassSchema;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.invoke.MethodType;
@@ -332,7 +331,7 @@ public final class TypeModel {
 
   public static TypeModel ofPlainClass(String name, Class<?> type, PlainClass read) {
     return new TypeModel(name, type, read.callable().stream()
-        .map(each -> new OperationModel(name, each, Strictness.of(type))).toList(), read.list(), false,
+        .map(each -> new OperationModel(name, each)).toList(), read.list(), false,
         new ChildTypes(name, read)).withoutInternal();
   }
 

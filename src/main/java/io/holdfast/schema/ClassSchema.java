@@ -1,6 +1,5 @@
 package io.holdfast.schema;
 
-import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -116,20 +115,6 @@ public final class ClassSchema {
             .containsAll(TypeParser.dict(document.get("$defs")).entries().entrySet());
   }
 
-  /**
-   * Whether a field that a stored value lacks may be in it under another name: the field has former names, or this
-   * class has lost a field since a known schema of the value's version. Otherwise the field counts as merely added.
-   *
-   * @param place selects the state or some entries
-   */
-  public boolean mayHaveMoved(Field missing, long storedVersion, List<ClassSchema> known,
-      Function<ClassSchema, Type> place) {
-    return !missing.formerly().isEmpty() || known.stream()
-        .filter(each -> each.version() == storedVersion && !each.isOutline())
-        .flatMap(each -> SchemaComparison.forClass(place.apply(each), place.apply(this)).stream())
-        .anyMatch(each -> each.kind() == SchemaComparison.DifferenceKind.UNKNOWN_FIELD);
-  }
-
   /** The version of the state and the entries. */
   public long version() {
     return document.get("version") instanceof IntValue version ? version.value() : 1;
@@ -145,8 +130,9 @@ public final class ClassSchema {
     return document.get("x-claims") instanceof DictValue;
   }
 
-  public boolean isStrict() {
-    return TypeParser.isSet(document, "strict");
+  /** Whether it is of a class of actors from before version 1.0 that could store what did not fit its schema. */
+  boolean wasLenient() {
+    return document.get("state") != null && !TypeParser.isSet(document, "strict") && !isOfFields();
   }
 
   /** Whether its states are the fields of a plain class, with their references and wrappers. */

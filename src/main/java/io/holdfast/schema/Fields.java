@@ -77,7 +77,7 @@ public final class Fields implements Type {
    *     are hidden
    */
   public record RecordClass(String name, boolean inModel, boolean isBean, boolean takesUnknown, boolean keepsUnknown,
-      boolean isOfStrictPython, List<Value> otherNames, List<Value> serialized) {
+      boolean isOfPython, List<Value> otherNames, List<Value> serialized) {
   }
 
   private final List<Field> all;

@@ -48,10 +48,6 @@ public final class IndexSchema {
     this.paths = paths;
     version = schema.version();
     state = schema.state();
-    if (!schema.isStrict()) {
-      throw refusal("needs a strict class, because other classes guess how text compares; mark the class @Strict, or "
-          + "in Python strict=True");
-    }
     columns = paths.stream().map(this::column).toList();
     if (paths.isEmpty() || paths.size() > MOST_PATHS || Set.copyOf(columns).size() < paths.size()) {
       throw refusal("must have 1 to " + MOST_PATHS + " different paths; correct it");

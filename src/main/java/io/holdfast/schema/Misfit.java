@@ -21,6 +21,11 @@ record Misfit(Walk.Place at, Fields type, OtherVersions others, List<Value> unkn
     return unknown.stream().anyMatch(others::have);
   }
 
+  /** Whether a known version has one of the unknown fields, or lacks one of the missing ones. */
+  boolean isOfKnownVersion() {
+    return isWriterKnown() || missing.stream().anyMatch(others::someLack);
+  }
+
   /** Whether the way to it leads through a bean or an alias. Version 0.4 let the records there lose components. */
   boolean wasUnchecked() {
     return Stream.iterate(at, Objects::nonNull, Walk.Place::outer).anyMatch(step -> {

@@ -57,17 +57,13 @@ public record OtherVersions(List<Type> schemas) {
         .allMatch(each -> each.contains(field.name()) || field.formerly().stream().anyMatch(each::contains));
   }
 
+  /** Whether a version has a record here that lacks the field. */
+  boolean someLack(Field field) {
+    return !new OtherVersions(schemas.stream().filter(Type::isRecord).toList()).allHave(field);
+  }
+
   boolean allDemand(Value name) {
     return have(name) && properties(name).filter(Field::isDemanded).count() == schemas.size();
-  }
-
-  public boolean haveOrder(List<Value> names) {
-    return beginnings(names.size(), size -> size >= names.size()).contains(names);
-  }
-
-  /** Whether the field came later than the earliest version. Otherwise the reader may have removed it on purpose. */
-  boolean haveAdded(Value name) {
-    return have(name) && !schemas.get(0).fields().names().contains(name);
   }
 
   /** Whether a version that has the field would read this value in its absence. */

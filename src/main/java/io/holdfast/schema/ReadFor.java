@@ -2,7 +2,7 @@ package io.holdfast.schema;
 
 import org.jetbrains.annotations.ApiStatus;
 
-/** Why a value is read. That decides what a misfit would lose, and what released programs may rely on. */
+/** Why a value is read. That decides what a misfit would lose. */
 @ApiStatus.Internal
 public enum ReadFor {
   /** An actor's state. Unknown components at its top stay in the result, and are stored again. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,17 +23,41 @@ import org.jetbrains.annotations.ApiStatus;
  * or passes; {@code docs/deploy.md} has the rule as a table. To decline, it throws an {@link IllegalArgumentException}
  * with the path and the cure. Whoever makes objects of the result checks the types.
  *
+ * <p>Before version 1.0, a class could be lenient, and run on values that lacked a field. What it has stored must open.
+ * So a stored value that may be of such a class is read with a warning, unless that is surely wrong.
+ *
  * @param versions what the known versions of the class say about the whole value, the earliest first
+ * @param wasLenient whether one of those versions was lenient
  */
 @ApiStatus.Internal
-public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<Type>> versions) {
+public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>> versions,
+    BooleanSupplier wasLenient) {
   private static final String IF_RENAMED = "If it was renamed, mark its successor @Formerly, unless its unit or "
       + "meaning changes";
   private static final BinaryOperator<Value> THE_COPY = (original, copy) -> copy;
+  private static final Warnings FOR_LOG = new Warnings();
+  private static final ThreadLocal<Boolean> STRICTLY = new ThreadLocal<>();
 
-  /** For a purpose that refuses nothing. */
+  /** For values that no class has stored, or a purpose that refuses nothing. */
   public ReadPolicy(ReadFor purpose, Supplier<List<Type>> versions) {
-    this(purpose, Strictness.ALWAYS, versions);
+    this(purpose, FOR_LOG, versions, () -> false);
+  }
+
+  /** For the values at one place of a class that has had these schemas. */
+  public static ReadPolicy of(ReadFor purpose, Warnings warnings, List<ClassSchema> known,
+      Function<ClassSchema, Type> place) {
+    return new ReadPolicy(purpose, warnings, among(known, place),
+        () -> known.stream().anyMatch(ClassSchema::wasLenient));
+  }
+
+  /** Runs work that reads values which are only about to be stored, so that none passes with a warning. */
+  public static <T> T strictly(Supplier<T> work) {
+    STRICTLY.set(true);
+    try {
+      return work.get();
+    } finally {
+      STRICTLY.remove();
+    }
   }
 
   /** Selects one place from the schemas of a class, only when a reader asks for it. The place may be null. */
@@ -77,16 +102,6 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
     }
     Map<Value, Value> read = new LinkedHashMap<>();
     Misfit top = resolver.match(given, parameters, null, read);
-    List<Field> own = parameters.components();
-    for (int i = 0; written != null && !strictness.isStrict() && i < Math.min(written.size(), own.size()); i++) {
-      Value name = written.get(i);
-      if (read.containsKey(name) && parameters.part(name) == null && top.missing().remove(own.get(i))) {
-        strictness.warn("The argument " + name + " of a waiting call was taken for the parameter " + own.get(i).name()
-            + ", which has its position. " + IF_RENAMED);
-        read.remove(name);
-        read.put(own.get(i).name(), resolver.field(given, name, own.get(i), parameters, null));
-      }
-    }
     judge(resolver, operation);
     judgeCollections(top, operation);
     read.keySet().removeIf(name -> parameters.part(name) == null && !top.unknown().contains(name)
@@ -118,18 +133,17 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
 
   private void judgeNames(Misfit misfit) {
     Field required = misfit.missing().stream().filter(Field::isRequired).findFirst().orElse(null);
-    boolean isLost = !misfit.type().owner().isBean() && (purpose.isStored()
-        ? !misfit.wasUnchecked() || misfit.isWriterKnown()
-        : !purpose.onlyLooks() && misfit.unknown().stream().anyMatch(misfit.others()::haveAdded));
+    boolean isLost = purpose.isStored() && !misfit.type().owner().isBean()
+        && (!misfit.wasUnchecked() || misfit.isWriterKnown());
     if (misfit.successor() != null) {
-      decline(isLost || required != null && isSurelyRenamed(misfit),
+      decline(misfit, isLost || required != null && isSurelyRenamed(misfit),
           lacks(misfit, misfit.unknown()) + ", and the value lacks " + misfit.successor().name() + ". " + IF_RENAMED);
     } else if (!misfit.unknown().isEmpty() && !purpose.onlyLooks()
         && (purpose != ReadFor.STATE || misfit.at() != null)) {
-      decline(isLost, lacks(misfit, misfit.unknown()) + ", which would be lost. " + IF_RENAMED);
-    } else if (required != null && (purpose != ReadFor.CALL || strictness.isStrict())) {
-      decline(false, "the value lacks the component " + required.name() + where(misfit.at()) + ", which has no "
-          + "default. Make it an Optional, or mark it @Default");
+      decline(misfit, isLost, lacks(misfit, misfit.unknown()) + ", which would be lost. " + IF_RENAMED);
+    } else if (required != null) {
+      decline(misfit, false, "the value lacks the component " + required.name() + where(misfit.at()) + ", which has "
+          + "no default. Make it an Optional, or mark it @Default");
     }
   }
 
@@ -140,7 +154,7 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
         throw new IllegalArgumentException("the call lacks " + each.name() + where(misfit.at()) + ", which is "
             + "required; pass it, even if it is empty");
       } else if (ImpliedDefaults.isOne(each.absent()) && misfit.others().allHave(each)) {
-        strictness.advise("A call of " + operation + " lacked " + each.name() + where(misfit.at()) + ", and ran with "
+        warnings.advise("A call of " + operation + " lacked " + each.name() + where(misfit.at()) + ", and ran with "
             + "an empty collection. " + (each.isDemanded() ? "It is required, so correct the actor that has sent the "
             + "call." : "Mark it @JsonProperty(required = true) to refuse such calls, or @Default to allow them."));
       }
@@ -150,7 +164,7 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
   /** Only a misspelled field is named, because ever new names would crowd out the other warnings. */
   private void adviseOfUnused(Misfit misfit, List<Value> names, String operation) {
     Set<String> declared = misfit.type().names().stream().map(ReadPolicy::letters).collect(Collectors.toSet());
-    strictness.advise("A call of " + operation + " has run, although "
+    warnings.advise("A call of " + operation + " has run, although "
         + lacks(misfit, names.stream().filter(name -> declared.contains(letters(name))).toList())
         + ". Correct the caller; the class has " + misfit.type().names() + ".");
   }
@@ -166,13 +180,8 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
   }
 
   private boolean isSurelyRenamed(Misfit misfit) {
-    return switch (purpose) {
-      case WAITING_CALL -> true;
-      case UNNAMED_CALL -> misfit.isWriterKnown();
-      // A client may have fields of its own.
-      case TYPED_READ -> misfit.isWriterKnown() && misfit.others().have(misfit.successor().name());
-      default -> false;
-    };
+    // A client may have fields of its own.
+    return purpose == ReadFor.TYPED_READ && misfit.isWriterKnown() && misfit.others().have(misfit.successor().name());
   }
 
   /** This goes to the log, and a caller may have data as its keys. */
@@ -182,14 +191,19 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
         : "one of the components") + where(misfit.at());
   }
 
-  /** Released programs may rely on a null or on a dropped field, so these only warn, unless they are surely wrong. */
-  private void decline(boolean isSurelyWrong, String cause) {
+  private void decline(Misfit misfit, boolean isSurelyWrong, String cause) {
     String why = cause + (purpose.isStored() ? "; or run the class that has stored it; or raise @StateVersion, and "
         + "convert it" : "; or run the version of the class that has written it");
-    if (isSurelyWrong) {
+    if (isSurelyWrong || STRICTLY.get() != null || !mayBeOfLenientClass(misfit)) {
       throw new IllegalArgumentException(why);
     }
-    strictness.refuseOrWarn("A value was read although " + why, () -> new IllegalArgumentException(why));
+    warnings.add("A value was read although " + why + ".");
+  }
+
+  /** The cluster has no schemas of plain classes, nor of the classes of versions 0.3 and 0.4. */
+  private boolean mayBeOfLenientClass(Misfit misfit) {
+    return purpose.isStored() ? !misfit.isOfKnownVersion() || wasLenient.getAsBoolean()
+        : purpose == ReadFor.TYPED_READ && wasLenient.getAsBoolean();
   }
 
   /** Keys of maps are data of users, so they are left out. */

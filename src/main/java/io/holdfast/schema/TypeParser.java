@@ -37,12 +37,12 @@ public final class TypeParser {
 
   private final Map<String, Named> definitions = new HashMap<>(); // by their references
   private final Map<List<Object>, Named> enums = new HashMap<>(); // by their names and constants
-  private final boolean isStrictPython;
+  private final boolean isPython;
   private boolean inModel; // whether the value is the JSON of a pydantic model, or a part of that
   private int depth;
 
   TypeParser(DictValue document) {
-    isStrictPython = isSet(document, "strict") && document.get("tasks") != null; // Java's tasks have their own schemas
+    isPython = document.get("tasks") != null; // Java's tasks have their own schemas
     Map<Value, Value> nodes = dict(document.get("$defs")).entries();
     // A schema tells classes of the same name apart by numbers, which change with any other type.
     nodes.keySet().forEach(name -> definitions.put(DEFINITIONS + text(name),
@@ -166,7 +166,7 @@ public final class TypeParser {
     Value serialized = node.get("x-serialized");
     return new Fields(List.copyOf(all), tag, new Fields.RecordClass(owner, inModel, isSet(node, "x-bean"),
         isSet(node, "x-open"), node.get("additionalProperties") instanceof DictValue
-            || isSet(node, "additionalProperties"), isStrictPython, names(node.get("x-other-names")),
+            || isSet(node, "additionalProperties"), isPython, names(node.get("x-other-names")),
         inModel && serialized == null ? null : names(serialized)),
         read(node.get("x-computed")) instanceof Fields computed ? computed : null);
   }

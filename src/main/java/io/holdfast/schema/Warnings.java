@@ -47,7 +47,7 @@ public final class Warnings {
   }
 
   /** The same for what loses nothing that is stored, so that {@link #during} does not report it. */
-  void advise(String sentence) {
+  public void advise(String sentence) {
     if (COLLECTED.get() == null) {
       add(sentence);
     }

@@ -101,7 +101,8 @@ class ActorTest extends Steps {
   static Stream<Consumer<Scripted>> effects() {
     return Stream.of(actor -> actor.setState(new Scripted.State(List.of("late"))), Scripted::delete,
         actor -> actor.send(ObjectCall.of("jobs", "put", 1)), actor -> actor.cancelReminder("r"),
-        actor -> actor.remind("late", Duration.ofDays(1), step("none")), actor -> actor.ask(ObjectCall.of("a", "b")));
+        actor -> actor.remind("late", Duration.ofDays(1), Script::run, "none"),
+        actor -> actor.ask(ObjectCall.of("a", "b")));
   }
 
   @ParameterizedTest
@@ -112,7 +113,7 @@ class ActorTest extends Steps {
     Promise<Void> next = Promise.promise();
     List<Future<?>> late = new ArrayList<>();
     Consumer<Scripted> leave = actor -> late.add(slow.future().andThen(answered -> effect.accept(actor)));
-    let(leave.andThen(actor -> actor.remind("r", Duration.ofDays(1), step("none"))));
+    let(leave.andThen(actor -> actor.remind("r", Duration.ofDays(1), Script::run, "none")));
     run(actor -> {
       leave.accept(actor);
       return timeout.future();
@@ -161,7 +162,6 @@ class ActorTest extends Steps {
   }
 
   /** The first call leaves a callback behind, and the second waits for what that waits for. */
-  @Strict
   static final class HandlingActor extends CachingActor {
     private final Map<String, Supplier<Future<Integer>>> handlers = Map.of("count", this::handle);
     private final Future<Void> slow;
@@ -309,7 +309,7 @@ class ActorTest extends Steps {
       return Future.succeededFuture();
     });
     let(actor -> IntStream.range(0, Effects.MOST_MESSAGES)
-        .forEach(i -> actor.send(Script.class, "one", step("pass on"))));
+        .forEach(i -> actor.send(Script.class, "one", Script::run, "pass on")));
     assertThat(kit.advance(Duration.ofSeconds(5)).use().waiting()).isZero();
     assertThat(kit.sent()).hasSize(2 * Effects.MOST_MESSAGES);
   }
@@ -317,7 +317,7 @@ class ActorTest extends Steps {
   @Test
   void aMessageWhoseOperationFindsNoObjectIsRefused() {
     steps.put("ask", actor -> actor.ask(ObjectCall.of("nowhere", "size")));
-    let(actor -> actor.send(Script.class, "two", step("ask")));
+    let(actor -> actor.send(Script.class, "two", Script::run, "ask"));
     assertThat(kit.use()).extracting(ActorUse::failed, ActorUse::waiting).containsExactly(1L, 0L);
   }
 
@@ -356,7 +356,7 @@ class ActorTest extends Steps {
   void aRepeatedReminderGoesOnAfterTheClockWasAYearAhead() {
     Duration year = Duration.ofDays(365);
     steps.put("tick", actor -> actor.note("tick"));
-    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(1), step("tick")));
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(1), Script::run, "tick"));
     for (boolean restarts : List.of(false, true)) {
       kit.moveClock(year).advance(Duration.ofMinutes(2)).moveClock(year.negated());
       (restarts ? kit.restart() : kit).advance(Duration.ofSeconds(20));
@@ -369,7 +369,7 @@ class ActorTest extends Steps {
   @Test
   void aShortJumpOfTheClockBringsNoReminderEarly() {
     Instant time = kit.now().plus(Duration.ofDays(30));
-    let(actor -> actor.remind("late", time, step("none")));
+    let(actor -> actor.remind("late", time, Script::run, "none"));
     kit.advance(Duration.ofSeconds(1)).moveClock(Duration.ofDays(365)).advance(Duration.ofSeconds(9))
         .moveClock(Duration.ofDays(-365)).advance(Duration.ofMinutes(1));
     assertThat(kit.reminders()).containsEntry("late", time);
@@ -378,7 +378,7 @@ class ActorTest extends Steps {
   @Test
   void missedTimesAreMadeUpForOnce() {
     steps.put("tick", actor -> actor.note("tick"));
-    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), step("tick")));
+    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), Script::run, "tick"));
     kit.restart(Actors.of()).advance(Duration.ofMinutes(95));
     kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps))).advance(Duration.ofMinutes(4));
     assertThat(notes()).hasSize(1);
@@ -389,8 +389,9 @@ class ActorTest extends Steps {
   void aReminderThatIsSetAnewWhileItsCallIsQueuedDoesNotCome() {
     Promise<Void> slow = Promise.promise();
     steps.put("timeout", actor -> actor.note("timeout"));
-    let(actor -> actor.remind("timeout", Duration.ofSeconds(1), step("timeout")));
-    run(actor -> slow.future().onSuccess(done -> actor.remind("timeout", Duration.ofSeconds(60), step("timeout"))));
+    let(actor -> actor.remind("timeout", Duration.ofSeconds(1), Script::run, "timeout"));
+    run(actor -> slow.future().onSuccess(done ->
+        actor.remind("timeout", Duration.ofSeconds(60), Script::run, "timeout")));
     kit.advance(Duration.ofSeconds(2));
     slow.complete();
     assertThat(notes()).isEmpty();
@@ -403,15 +404,15 @@ class ActorTest extends Steps {
     steps.put("fails", actor -> actor.note("lost").compose(noted -> Future.failedFuture("a bug")));
     steps.put("waits", actor -> Future.failedFuture(new Unavailable("the database is down")));
     let(actor -> {
-      actor.remind("fails", Duration.ofSeconds(1), step("fails"));
-      actor.remind("waits", Duration.ofSeconds(1), step("waits"));
+      actor.remind("fails", Duration.ofSeconds(1), Script::run, "fails");
+      actor.remind("waits", Duration.ofSeconds(1), Script::run, "waits");
     });
     ActorUse use = kit.advance(Duration.ofMinutes(10)).use();
     assertThat(use.failed()).isEqualTo(1);
     assertThat(use.lastFailure().orElseThrow().text()).contains("a bug");
     assertThat(use.delay().orElseThrow().text()).contains("The reminder 'waits' of 'script/one'", "database is down");
     steps.put("other", actor -> actor.note("on time"));
-    let(actor -> actor.remind("other", Duration.ofSeconds(1), step("other")));
+    let(actor -> actor.remind("other", Duration.ofSeconds(1), Script::run, "other"));
     kit.advance(Duration.ofSeconds(1));
     assertThat(notes()).containsExactly("on time");
     steps.put("waits", actor -> actor.note("came"));
@@ -422,18 +423,16 @@ class ActorTest extends Steps {
 
   @Test
   void remindersHaveLimits() {
-    Consumer<Script> any = step("none");
     assertThat(let(actor -> IntStream.rangeClosed(0, Effects.MOST_REMINDERS)
-        .forEach(i -> actor.remind("r" + i, Duration.ofDays(1), any))).cause()).isInstanceOf(TooLarge.class);
-    Consumer<Script> large = step("x".repeat(1_000_000));
-    assertThat(let(actor -> IntStream.range(0, 17).forEach(i -> actor.remind("r" + i, Duration.ofDays(1), large)))
-        .cause()).isInstanceOf(TooLarge.class).hasMessageContaining("bytes");
-    Stream.<Consumer<Scripted>>of(actor -> actor.remind("", Duration.ZERO, any),
-        actor -> actor.remind("x".repeat(201), Duration.ZERO, any),
-        actor -> actor.remind("late", Duration.ofDays(365_000), any),
-        actor -> actor.remindEvery("often", Duration.ofMillis(99), any),
-        actor -> actor.remind("nothing", Duration.ZERO, script -> { }),
-        actor -> actor.remind("two", Duration.ZERO, any.andThen(any)))
+        .forEach(i -> actor.remind("r" + i, Duration.ofDays(1), Script::run, "none"))).cause())
+        .isInstanceOf(TooLarge.class);
+    assertThat(let(actor -> IntStream.range(0, 17)
+        .forEach(i -> actor.remind("r" + i, Duration.ofDays(1), Script::run, "x".repeat(1_000_000)))).cause())
+        .isInstanceOf(TooLarge.class).hasMessageContaining("bytes");
+    Stream.<Consumer<Scripted>>of(actor -> actor.remind("", Duration.ZERO, Script::run, "none"),
+        actor -> actor.remind("x".repeat(201), Duration.ZERO, Script::run, "none"),
+        actor -> actor.remind("late", Duration.ofDays(365_000), Script::run, "none"),
+        actor -> actor.remindEvery("often", Duration.ofMillis(99), Script::run, "none"))
         .forEach(wrong -> assertThat(let(wrong).cause()).isInstanceOf(BadArguments.class));
     assertThat(kit.isDeleted()).isTrue();
   }

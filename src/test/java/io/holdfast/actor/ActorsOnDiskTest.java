@@ -6,7 +6,6 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
@@ -87,7 +86,7 @@ class ActorsOnDiskTest {
 
     @Override
     public Future<Void> addEvery(long seconds) {
-      remindEvery("add", Duration.ofSeconds(seconds), (Sum self) -> self.add(1_000));
+      remindEvery("add", Duration.ofSeconds(seconds), Sum::add, 1_000L);
       return Future.succeededFuture();
     }
 
@@ -156,7 +155,7 @@ class ActorsOnDiskTest {
   }
 
   private Sum sum(int key) {
-    return (Sum) TypedProxies.of(Recorder.model(Sum.class), (operation, arguments) -> {
+    return (Sum) TypedProxies.of(TypedProxies.model(Sum.class), (operation, arguments) -> {
       PromisedCall call = new PromisedCall(CallTarget.of("sum/" + key), operation.name(), arguments,
           Caller.anonymous());
       table.call(call);
@@ -263,7 +262,7 @@ class ActorsOnDiskTest {
     List<Promise<Void>> running = new ArrayList<>();
     Map<String, Function<Scripted, Future<?>>> steps = Map.of("work", actor -> Future.<Void>future(running::add),
         "plan", actor -> {
-          actor.remind("r", Duration.ofSeconds(20), Steps.step("work"));
+          actor.remind("r", Duration.ofSeconds(20), Script::run, "work");
           return Future.succeededFuture();
         });
     classes.add(this, Actors.of(SumActor.class).and(Scripted.class, () -> new Scripted(steps)).read(), List.of());

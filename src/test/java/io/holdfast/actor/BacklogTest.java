@@ -182,8 +182,8 @@ class BacklogTest {
     let(sender, actor -> {
       switch (way) {
         case MESSAGE -> actor.send(ObjectCall.of(id.equals("sound") ? id : "jobs", "put", text));
-        case TO_ACTORS -> actor.send(Script.class, "to" + id, Steps.step(text));
-        default -> actor.task(Hoard.Mail.class, mail -> mail.post(text)).attempts(attempts).named(id)
+        case TO_ACTORS -> actor.send(Script.class, "to" + id, Script::run, text);
+        default -> actor.task(Hoard.Mail.class, Hoard.Mail::post, text).attempts(attempts).named(id)
             .pauses(Duration.ofSeconds(40), Duration.ofSeconds(40));
       }
     });
@@ -438,7 +438,7 @@ class BacklogTest {
     IntStream.range(0, 5).forEach(key -> let(key, actor -> {
       String text = key + FILLING.repeat(30);
       texts.add(new WeakReference<>(text));
-      actor.request(ObjectCall.of("jobs", "get"), Void.class).then((Script own) -> own.run(text));
+      actor.request(ObjectCall.of("jobs", "get"), Void.class).then(Script::run, text);
     }));
     pass(7);
     assertThat(hanging).hasSize(5);

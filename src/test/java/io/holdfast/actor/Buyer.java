@@ -32,7 +32,7 @@ public interface Buyer {
   Future<Void> got(int number);
 
   @Internal
-  Future<Void> gotFor(String tag, long number);
+  Future<Void> gotFor(long number, String tag);
 
   @Internal
   Future<Void> gotText(String text);

@@ -1,5 +1,7 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
@@ -24,12 +26,16 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
     return new State(new ArrayList<>());
   }
 
-  public PlannedTask bank(Consumer<Bank> call) {
-    return plan(Bank.class, call);
+  public PlannedTask bank(Call0<Bank> method) {
+    return plan(Bank.class, method);
   }
 
-  public <T> PlannedTask plan(Class<T> type, Consumer<T> call) {
-    return task(type, call);
+  public PlannedTask bank(Call1<Bank, String> method, String argument) {
+    return task(Bank.class, method, argument);
+  }
+
+  public <T> PlannedTask plan(Class<T> type, Call0<T> method) {
+    return task(type, method);
   }
 
   public PlannedRequest<String> textOf(ObjectCall call) {
@@ -64,7 +70,7 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   }
 
   @Override
-  public Future<Void> gotFor(String tag, long number) {
+  public Future<Void> gotFor(long number, String tag) {
     return note(tag + " " + number);
   }
 

@@ -21,7 +21,6 @@ public interface Dues {
   record Owed(long amount) {
   }
 
-  @Strict
   class DuesInEuros extends Actor<Owed> implements Dues {
     private final Entries<String, Long> months = declare();
 

@@ -264,11 +264,6 @@ class EntriesTest {
     }
 
     @Override
-    protected Shelf.State upgrade(long version, Map<String, Object> parts) {
-      return new Shelf.State(2);
-    }
-
-    @Override
     public Future<String> text(String key) {
       return posts.get(key).map(Note::text);
     }
@@ -283,6 +278,11 @@ class EntriesTest {
   static final class Upgrading extends Forgetful {
     Upgrading() {
       posts.upgradeWith((version, old) -> new Note(((Map<?, ?>) old).get("text") + " of version " + version));
+    }
+
+    @Override
+    protected Shelf.State upgrade(long version, Map<String, Object> parts) {
+      return new Shelf.State(2);
     }
   }
 

@@ -52,7 +52,7 @@ class FailedMessagesTest extends Steps {
   void aFailedMessageIsKeptWithItsStackUntilItIsRetried() {
     steps.put("work", FailedMessagesTest::bug);
     let(actor -> {
-      actor.send(Script.class, "two", step("work"));
+      actor.send(Script.class, "two", Script::run, "work");
       actor.delete();
     });
     FailedMessage failed = kit.advance(Duration.ofHours(1)).restart().failed().get(0);
@@ -111,7 +111,7 @@ class FailedMessagesTest extends Steps {
     steps.put("hang", actor -> slow.future());
     steps.put("note", actor -> actor.note("came"));
     kit.actor(Script.class, "two").run("hang");
-    let(actor -> actor.send(Script.class, "two", step("note").andThen(step("note"))));
+    let(actor -> List.of("note", "note").forEach(step -> actor.send(Script.class, "two", Script::run, step)));
     kit.advance(Duration.ofSeconds(2)).discard(kit.failed().get(0));
     slow.complete();
     assertThat(kit.advance(Duration.ofSeconds(2)).failed()).isEmpty();
@@ -195,8 +195,8 @@ class FailedMessagesTest extends Steps {
     });
     steps.put("other", actor -> Future.succeededFuture());
     let(actor -> {
-      actor.remind("tick", Duration.ofSeconds(10), step("tick"));
-      actor.remindEvery("other", Duration.ofMillis(300), step("other")); // which uses up none of them
+      actor.remind("tick", Duration.ofSeconds(10), Script::run, "tick");
+      actor.remindEvery("other", Duration.ofMillis(300), Script::run, "other"); // which uses up none of them
     });
     assertThat(kit.advance(Duration.ofSeconds(12)).failed()).singleElement().matches(FailedMessage::waits);
     FailedMessage failed = kit.advance(Duration.ofMinutes(1)).failed().get(0);
@@ -213,7 +213,7 @@ class FailedMessagesTest extends Steps {
     LogLines lines = new LogLines("io.holdfast.actor.ActorObject");
     try (lines) {
       steps.put("tick", FailedMessagesTest::bug);
-      let(actor -> actor.remindEvery("tick", Duration.ofMillis(100), step("tick")));
+      let(actor -> actor.remindEvery("tick", Duration.ofMillis(100), Script::run, "tick"));
       kit.advance(Duration.ofMillis(25_700));
     }
     assertThat(kit.failed()).singleElement().extracting(FailedMessage::times).isEqualTo(257L);
@@ -247,7 +247,7 @@ class FailedMessagesTest extends Steps {
     @Override
     public Future<Void> pack(Size size) {
       if (state().count() == 0) {
-        remind("again", Duration.ofMinutes(1), (Box box) -> box.pack(size));
+        remind("again", Duration.ofMinutes(1), Box::pack, size);
       }
       setState(new ActorTest.Count(state().count() + 1));
       return Future.succeededFuture();
@@ -291,7 +291,7 @@ class FailedMessagesTest extends Steps {
 
     @Override
     public Future<Void> begin() {
-      send(Box.class, "1", box -> box.pack(Size.SMALL));
+      send(Box.class, "1", Box::pack, Size.SMALL);
       return Future.succeededFuture();
     }
 
@@ -337,7 +337,7 @@ class FailedMessagesTest extends Steps {
     boxes.actor().pack(Size.SMALL);
     boxes.actor(Box.class, "2").pack(Size.SMALL);
     steps.put("send", actor -> {
-      actor.send(Box.class, "1", box -> box.pack(Size.SMALL));
+      actor.send(Box.class, "1", Box::pack, Size.SMALL);
       actor.send(ObjectCall.of("box/3", "pack", "no class has written this"));
       return Future.succeededFuture();
     });

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Actors that pile up each kind of data. */
 @SharedType("hoard")
@@ -80,14 +79,14 @@ public interface Hoard {
         switch (input) {
           case STATE -> setState(new State(new TreeMap<>(Map.of("text", text)), 0));
           case ENTRY -> texts.put(i, text);
-          case REMINDER -> remind("r" + i, Duration.ofDays(1), (Hoard own) -> own.take(text));
+          case REMINDER -> remind("r" + i, Duration.ofDays(1), Hoard::take, text);
           case MESSAGE -> send(ObjectCall.of("full", "put", text));
           case REQUEST -> request(ObjectCall.of("full", "put", 1), Void.class) // a continuation takes 32 KiB at most
-              .then((Hoard own) -> own.take(text.substring(bytes / 2)))
-              .orElse((Hoard own) -> own.take(text.substring(bytes / 2)));
-          case TASK -> task(Mail.class, (Consumer<Mail>) mail -> mail.post(text)).attempts(1_000) // also for 0.4
-              .pauses(PAUSE, PAUSE).then((Consumer<Hoard>) Hoard::posted);
-          default -> task(Mail.class, mail -> mail.post(text)).attempts(1);
+              .then(Hoard::take, text.substring(bytes / 2))
+              .orElse(Hoard::take, text.substring(bytes / 2));
+          case TASK -> task(Mail.class, Mail::post, text).attempts(1_000)
+              .pauses(PAUSE, PAUSE).then(Hoard::posted);
+          default -> task(Mail.class, Mail::post, text).attempts(1);
         }
       }
       return Future.succeededFuture();

@@ -31,7 +31,6 @@ import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.IndexSchema;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -362,7 +361,6 @@ class IndexesTest {
   record RenamedRank(@Formerly("points") long score) {
   }
 
-  @Strict
   @Index("points")
   public static class FirstRanked extends Actor<FirstRank> implements Ranked {
     @Override
@@ -428,13 +426,13 @@ class IndexesTest {
     assertThat(indexOf(ManyLists.class, "ranks").keysOf(1, state)).hasSize(3);
   }
 
-  private static ClassSchema schemaOf(Class<?> state, Strictness strictness) {
-    return new CallSchemas().ofActor(TypeModel.of(AnyActor.class), StateModel.ofActor(state, state, strictness),
-        Map.of(), List.of());
+  private static ClassSchema schemaOf(Class<?> state) {
+    return new CallSchemas().ofActor(TypeModel.of(AnyActor.class), StateModel.ofActor(state, state), Map.of(),
+        List.of());
   }
 
   private static IndexSchema indexOf(Class<?> state, String... paths) {
-    return schemaOf(state, Strictness.ALWAYS).withIndexes(List.of(List.of(paths))).indexes().get(0);
+    return schemaOf(state).withIndexes(List.of(List.of(paths))).indexes().get(0);
   }
 
   @Test
@@ -458,9 +456,7 @@ class IndexesTest {
     assertThatThrownBy(() -> indexOf(ManyLists.class, "days", "ranks")).hasMessageContaining("more than one list");
     assertThatThrownBy(() -> indexOf(ManyLists.class, "stops")).hasMessageContaining("cannot sort");
     assertThatThrownBy(() -> indexOf(Bought.class)).hasMessageContaining("1 to 4");
-    assertThatThrownBy(() -> schemaOf(Bought.class, Strictness.ALWAYS)
+    assertThatThrownBy(() -> schemaOf(Bought.class)
         .withIndexes(Collections.nCopies(9, List.of("items")))).hasMessageContaining("at most 8");
-    assertThatThrownBy(() -> schemaOf(Bought.class, Strictness.of(Bought.class)).withIndexes(List.of(List.of("items"))))
-        .hasMessageContaining("needs a strict class");
   }
 }

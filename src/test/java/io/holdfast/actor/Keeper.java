@@ -17,7 +17,6 @@ import java.util.SortedSet;
 import java.util.function.Function;
 
 /** An actor whose state, arguments and results can hold what does not come back the same. */
-@Strict
 @SharedType("keeper")
 interface Keeper {
   Future<Object> run();

@@ -6,7 +6,6 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.run.ActorShard;
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ActorFact;
@@ -94,7 +93,7 @@ class MessageCrashTest {
     public Future<Void> go(String target, int count) {
       for (int i = 0; i < count; i++) {
         int number = state().sent().merge(target, 1, Integer::sum);
-        send(Target.class, target, other -> other.take(key(), number));
+        send(Target.class, target, Target::take, key(), number);
       }
       return Future.succeededFuture();
     }
@@ -166,7 +165,7 @@ class MessageCrashTest {
   }
 
   private Sender sender(int number) {
-    return (Sender) TypedProxies.of(Recorder.model(Sender.class), (operation, arguments) -> {
+    return (Sender) TypedProxies.of(TypedProxies.model(Sender.class), (operation, arguments) -> {
       PromisedCall call = new PromisedCall(CallTarget.of("sender/" + number), operation.name(), arguments,
           Caller.anonymous());
       life.table.call(call);
@@ -275,7 +274,7 @@ class MessageCrashTest {
   void aTaskThatEndsWhileTheDiskIsFullDoesNotRunAgain() {
     AtomicLong runs = new AtomicLong();
     Actors actors = Actors.of(Scripted.class, () -> new Scripted(Map.of("pay", actor -> {
-      actor.task(TasksTest.Echo.class, echo -> echo.of("a"));
+      actor.task(TasksTest.Echo.class, TasksTest.Echo::of, "a");
       return Future.succeededFuture();
     }))).withTasks(TasksTest.Echo.class, text -> life.refusal = "full after run " + runs.incrementAndGet());
     classes.add(this, actors.read(), actors.readTasks(new ActorDeployment((Vertx) null)));
@@ -299,13 +298,13 @@ class MessageCrashTest {
   private void deployStepsOfAnOrder() {
     Map<String, Function<Scripted, Future<?>>> steps = new HashMap<>();
     steps.put("order", actor -> {
-      actor.send(Script.class, "2", Steps.step("message"));
-      List.of("once", "anew").forEach(name -> actor.remind(name, Duration.ofSeconds(10), Steps.step(name)));
-      actor.remindEvery("every", Duration.ofSeconds(90), Steps.step("every"));
+      actor.send(Script.class, "2", Script::run, "message");
+      List.of("once", "anew").forEach(name -> actor.remind(name, Duration.ofSeconds(10), Script::run, name));
+      actor.remindEvery("every", Duration.ofSeconds(90), Script::run, "every");
       return Future.succeededFuture();
     });
     steps.put("put off", actor -> {
-      actor.remind("anew", Duration.ofSeconds(20), Steps.step("anew"));
+      actor.remind("anew", Duration.ofSeconds(20), Script::run, "anew");
       return Future.succeededFuture();
     });
     List.of("message", "once", "anew", "every").forEach(name -> steps.put(name, actor -> {

@@ -19,7 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -112,11 +111,11 @@ class MethodRefsTest {
   record Notes(List<String> all) {
   }
 
-  static class LenientDesk extends Actor<Notes> implements Desk {
-    final transient Queue<Consumer<LenientDesk>> steps;
+  static class DeskActor extends Actor<Notes> implements Desk {
+    final transient Queue<Consumer<DeskActor>> steps;
     final transient List<HoldfastException> errors;
 
-    LenientDesk(Queue<Consumer<LenientDesk>> steps, List<HoldfastException> errors) {
+    DeskActor(Queue<Consumer<DeskActor>> steps, List<HoldfastException> errors) {
       this.steps = steps;
       this.errors = errors;
     }
@@ -197,18 +196,6 @@ class MethodRefsTest {
       errors.add(error);
       return note(tag);
     }
-
-    /** A released program may have made the new form itself, and keeps its own. */
-    <T, A> void remindEvery(String name, Duration period, BiConsumer<T, A> operation, A argument) {
-      note("own helper");
-    }
-  }
-
-  @Strict
-  static class StrictDesk extends LenientDesk {
-    StrictDesk(Queue<Consumer<LenientDesk>> steps, List<HoldfastException> errors) {
-      super(steps, errors);
-    }
   }
 
   static class RealTill implements Till {
@@ -249,31 +236,27 @@ class MethodRefsTest {
     }
   }
 
-  private final Queue<Consumer<LenientDesk>> steps = new ArrayDeque<>();
+  private final Queue<Consumer<DeskActor>> steps = new ArrayDeque<>();
   private final List<HoldfastException> errors = new ArrayList<>();
-  private final ActorKit<Desk> strict = kit(Actors.of(StrictDesk.class, () -> new StrictDesk(steps, errors)));
-  private final ActorKit<Desk> lenient = kit(Actors.of(LenientDesk.class, () -> new LenientDesk(steps, errors)));
+  private final ActorKit<Desk> kit = ActorKit.of(Actors.of(DeskActor.class, () -> new DeskActor(steps, errors))
+      .withTasks(Till.class, new RealTill()), Desk.class, "1");
 
-  private static ActorKit<Desk> kit(Actors actors) {
-    return ActorKit.of(actors.withTasks(Till.class, new RealTill()), Desk.class, "1");
-  }
-
-  private Future<Void> run(ActorKit<Desk> kit, Consumer<LenientDesk> step) {
+  private Future<Void> run(Consumer<DeskActor> step) {
     steps.add(step);
     return kit.actor().run();
   }
 
-  private List<String> notesAfter(ActorKit<Desk> kit, Consumer<LenientDesk> step) {
-    assertThat(run(kit, step).cause()).isNull();
+  private List<String> notesAfter(Consumer<DeskActor> step) {
+    assertThat(run(step).cause()).isNull();
     kit.restart().advance(SECOND);
     return kit.state(Notes.class).orElseThrow().all();
   }
 
-  private static Named<Consumer<LenientDesk>> way(String name, Consumer<LenientDesk> step) {
+  private static Named<Consumer<DeskActor>> way(String name, Consumer<DeskActor> step) {
     return Named.of(name, step);
   }
 
-  static Stream<Named<Consumer<LenientDesk>>> everyNumberOfArguments() {
+  static Stream<Named<Consumer<DeskActor>>> everyNumberOfArguments() {
     return Stream.of(way("send", desk -> {
       desk.send(Desk.class, "1", Desk::none);
       desk.send(Desk.class, "1", Noting::one, "a");
@@ -309,7 +292,7 @@ class MethodRefsTest {
       desk.remind("6", soon, Desk::six, "a", 2L, 3, "d", "e", "f");
     }), way("remindEvery", desk -> {
       desk.remindEvery("0", SECOND, Desk::none);
-      ((Actor<?>) desk).remindEvery("1", SECOND, Desk::one, "a");
+      desk.remindEvery("1", SECOND, Desk::one, "a");
       desk.remindEvery("2", SECOND, Desk::two, "a", 2L);
       desk.remindEvery("3", SECOND, Desk::three, "a", 2L, null);
       desk.remindEvery("4", SECOND, Desk::four, "a", 2L, 3, "d");
@@ -320,15 +303,15 @@ class MethodRefsTest {
 
   @ParameterizedTest
   @MethodSource("everyNumberOfArguments")
-  void theArgumentsBesideAReferenceArriveInTheirOrder(Consumer<LenientDesk> step) {
-    assertThat(notesAfter(strict, step)).containsExactlyInAnyOrder("[]", "[a]", "[a, 2]", "[a, 2, null]",
+  void theArgumentsBesideAReferenceArriveInTheirOrder(Consumer<DeskActor> step) {
+    assertThat(notesAfter(step)).containsExactlyInAnyOrder("[]", "[a]", "[a, 2]", "[a, 2, null]",
         "[a, 2, 3, d]", "[a, 2, 3, d, e]", "[a, 2, 3, d, e, f]");
-    assertThat(strict.warnings()).isEmpty();
+    assertThat(kit.warnings()).isEmpty();
   }
 
   @Test
   void furtherArgumentsOfAContinuationFollowItsOutcome() {
-    assertThat(notesAfter(strict, desk -> {
+    assertThat(notesAfter(desk -> {
       for (long i = 1; i <= 2; i++) { // the same reference with other arguments
         desk.request(Desk.class, "2", Desk::none).then(Desk::two, i);
       }
@@ -342,20 +325,30 @@ class MethodRefsTest {
         "[a123.5truef, 2, 3]", "[7, widened]", "[closed, 2]");
   }
 
-  @Test
-  void aHelperOfAReleasedProgramIsStillChosen() {
-    assertThat(notesAfter(lenient, desk -> desk.remindEvery("a", SECOND, Desk::one, "a")))
-        .containsExactly("[own helper]");
-  }
-
-  static Stream<Named<Consumer<LenientDesk>>> unfit() {
+  static Stream<Named<Consumer<DeskActor>>> unfit() {
     MethodRef.Call1<Desk, String> inner = Desk::one;
     return Stream.of(
         way("as a lambda in", desk -> desk.send(Desk.class, "2", (other, a) -> other.one(a), "a")),
         way("move a branch into the continuation's operation", desk -> desk.task(Till.class, Till::isOpen)
             .then((Desk own, String a) -> own.one(a), "a")),
-        way("is no operation", desk -> desk.send(Desk.class, "2", inner::accept, "a")),
-        way("is no operation", desk -> desk.remind("a", SECOND, LenientDesk::one, "a")),
+        way("not a callback", desk -> desk.send(Desk.class, "2", other -> other.one("a").compose(other::one))),
+        way("not a callback", desk -> desk.request(Desk.class, "2", other -> other.one("a"))),
+        way("not a callback", desk -> desk.task(Till.class, till -> till.decline())),
+        way("not a callback", desk -> desk.remind("a", SECOND, (Desk own) -> own.one("a"))),
+        way("not a callback", desk -> desk.remindEvery("a", SECOND, (Desk own) -> own.one("a"))),
+        way("not a callback", desk -> desk.request(Desk.class, "2", Desk::none)
+            .then((Desk own, String text) -> own.one(text))),
+        way("not a callback", desk -> desk.task(Till.class, Till::open).orElse((Desk own) -> own.none())),
+        way("MethodRef.Call0", desk -> desk.send(Desk.class, "2", new MethodRef.Call0<Desk>() {
+          @Override
+          public void call(Desk target) {
+            target.run();
+          }
+        })),
+        way("twice is no operation", desk -> desk.send(Desk.class, "2", Desk::twice)),
+        way("cannot be read back", desk -> desk.send(Desk.class, "2", Desk::oneWay, new OneWay("a"))),
+        way("is no operation", desk -> desk.send(Desk.class, "2", inner::call, "a")),
+        way("is no operation", desk -> desk.remind("a", SECOND, DeskActor::one, "a")),
         way("is no operation", desk -> desk.remind("a", SECOND, Buyer::gotText, "a")),
         way("'b' is of type long", desk -> desk.send(Desk.class, "2", Desk::two, "a", null)),
         way("takes a java.lang.String", desk -> desk.task(Till.class, Till::count, 1).then(Desk::two, 2L)),
@@ -369,60 +362,9 @@ class MethodRefsTest {
 
   @ParameterizedTest
   @MethodSource("unfitWithReasons")
-  void theNewFormRefusesInEveryClassWhatItCannotKeep(String reason, Consumer<LenientDesk> step) {
-    assertThat(run(lenient, step).cause()).isInstanceOf(BadArguments.class).hasMessageContaining(reason);
-    assertThat(lenient.sent()).isEmpty();
-  }
-
-  static Stream<Object[]> slips() {
-    return Stream.of(
-        way("branch on the result always", desk -> desk.request(Desk.class, "2", Desk::slip, WITH_NULL)
-            .then((Desk own, Slip slip) -> {
-              if (slip != null) {
-                own.one("declined");
-              } else {
-                own.slip(slip);
-              }
-            })),
-        way("branch on the result is lost", desk -> desk.task(Till.class, till -> {
-          if (till.isOpen()) {
-            till.decline();
-          }
-        })),
-        way("as with compose", desk -> desk.send(Desk.class, "2", other -> other.one("a").compose(other::one))),
-        way("not a callback", desk -> desk.remind("a", SECOND, (Desk own) -> {
-          desk.setState(new Notes(new ArrayList<>()));
-          own.one("a");
-        })),
-        way("cannot be read back", desk -> desk.send(Desk.class, "2", Desk::oneWay, new OneWay("a"))))
-        .map(way -> new Object[] {way.getName(), way.getPayload()});
-  }
-
-  @ParameterizedTest
-  @MethodSource("slips")
-  void aSlipFailsInAStrictClassAndWarnsOnceInAnother(String warning, Consumer<LenientDesk> step) {
-    assertThat(run(strict, step).cause()).isInstanceOf(BadArguments.class);
-    assertThat(strict.sent()).isEmpty();
-    assertThat(List.of(run(lenient, step), run(lenient, step))).allMatch(Future::succeeded);
-    assertThat(lenient.warnings()).singleElement().asString().contains(warning, "@Strict");
-  }
-
-  @Test
-  void lambdasThatLoseNothingGetNoWarning() {
-    assertThat(notesAfter(lenient, desk -> {
-      desk.send(Desk.class, "1", other -> other.one("a"));
-      desk.send(Desk.class, "1", Desk::twice);
-      desk.request(Desk.class, "2", other -> other.one("a")).then((Desk own, String text) -> own.two(text, 2));
-    })).containsExactly("[a]", "[first]", "[second]", "[r1, 2]");
-    assertThat(lenient.warnings()).isEmpty();
-  }
-
-  @Test
-  void aStrictClassTakesNoFunctionThatItCannotSeeInto() {
-    Consumer<Desk> hidden = Desk::run;
-    assertThat(run(strict, desk -> desk.send(Desk.class, "2", hidden)).cause()).hasMessageContaining("MethodRef.Call0");
-    assertThat(run(strict, desk -> desk.send(Desk.class, "2", Desk::twice)).cause())
-        .hasMessageContaining("twice is no operation");
+  void aCallThatCannotBeKeptIsRefused(String reason, Consumer<DeskActor> step) {
+    assertThat(run(step).cause()).isInstanceOf(BadArguments.class).hasMessageContaining(reason);
+    assertThat(kit.sent()).isEmpty();
   }
 
   // ---------------------------------------------------------------- null
@@ -439,46 +381,46 @@ class MethodRefsTest {
 
   @ParameterizedTest
   @MethodSource("waysOfAValue")
-  void nullArrivesWhereverAnActorPutsIt(Consumer<LenientDesk> step, Slip slip) {
-    assertThat(notesAfter(strict, step)).containsOnly("[" + slip + "]");
-    assertThat(strict.failed()).isEmpty();
+  void nullArrivesWhereverAnActorPutsIt(Consumer<DeskActor> step, Slip slip) {
+    assertThat(notesAfter(step)).containsOnly("[" + slip + "]");
+    assertThat(kit.failed()).isEmpty();
   }
 
   @Test
   void nullForAPrimitiveFailsItsContinuationAndBlocksNoOther() {
-    assertThat(notesAfter(strict, desk -> {
+    assertThat(notesAfter(desk -> {
       desk.task(Till.class, Till::count, null).then(Desk::number, "first");
       desk.task(Till.class, Till::count, 2).then(Desk::number, "second");
     })).containsExactly("[2, second]");
-    assertThat(strict.failed()).singleElement().asString().contains("'a' takes a whole number");
+    assertThat(kit.failed()).singleElement().asString().contains("'a' takes a whole number");
   }
 
   @Test
   void aResultThatItsOwnClassCannotReadGoesToOrElse() {
-    assertThat(notesAfter(strict, desk -> desk.task(Till.class, Till::oneWay).then(Desk::oneWay)
+    assertThat(notesAfter(desk -> desk.task(Till.class, Till::oneWay).then(Desk::oneWay)
         .orElse(Desk::failed, "failed"))).containsExactly("[failed]");
     assertThat(errors.get(0)).hasMessageContaining("cannot be read back");
   }
 
   @Test
   void aMissingComponentIsNotNullAndClientsStillCannotGiveNull() {
-    assertThat(notesAfter(lenient, desk -> {
+    assertThat(notesAfter(desk -> {
       desk.one("sent");
       desk.send(ObjectCall.of("desk/1", "slip", Map.of("id", "r1")));
     })).containsExactly("[sent]");
-    assertThat(lenient.failed()).singleElement().asString().contains("'note' takes");
-    assertThat(lenient.actor().slip(WITH_NULL).cause()).isInstanceOf(BadArguments.class);
+    assertThat(kit.failed()).singleElement().asString().contains("lacks the component 'note'");
+    assertThat(kit.actor().slip(WITH_NULL).cause()).isInstanceOf(BadArguments.class);
   }
 
   // ---------------------------------------------------------------- errors
 
   @Test
   void anErrorKnowsTheClassOfItsExceptionAndTheSuperclasses() {
-    notesAfter(strict, desk -> {
+    notesAfter(desk -> {
       desk.task(Till.class, Till::decline).orElse(Desk::failed, "task");
       desk.request(Desk.class, "2", Desk::decline).orElse(Desk::failed, "request");
     });
-    notesAfter(strict, desk -> desk.remind("a", SECOND, Desk::failed, errors.get(0), "passed on"));
+    notesAfter(desk -> desk.remind("a", SECOND, Desk::failed, errors.get(0), "passed on"));
     assertThat(errors).hasSize(3).allSatisfy(error -> {
       assertThat(error).isInstanceOf(HoldfastException.Failed.class);
       assertThat(List.of(OverLimit.class, Refusing.class, DoNotRetry.class, Exception.class, Throwable.class,
@@ -489,7 +431,7 @@ class MethodRefsTest {
 
   @Test
   void aCheckedExceptionIsNoRuntimeException() {
-    notesAfter(strict, desk -> desk.task(Till.class, Till::open).attempts(1).orElse(Desk::failed, "task"));
+    notesAfter(desk -> desk.task(Till.class, Till::open).attempts(1).orElse(Desk::failed, "task"));
     assertThat(errors.get(0).is(IOException.class)).isTrue();
     assertThat(errors.get(0).is(RuntimeException.class)).isFalse();
   }

@@ -85,8 +85,8 @@ public interface Passbook {
 
     @Override
     public Future<Void> stir(String other) {
-      request(Passbook.class, other, Passbook::chargeFee).<Passbook>then(self -> self.noted());
-      task(Clerk.class, Clerk::file).<Passbook>then(self -> self.noted());
+      request(Passbook.class, other, Passbook::chargeFee).then(Passbook::noted);
+      task(Clerk.class, Clerk::file).then(Passbook::noted);
       remind("soon", Duration.ofMillis(1), Passbook::noted);
       return Future.succeededFuture();
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** The actor of {@code clients/contract/searches}, with and without indexes. */
-@Strict
 @SharedType("purchase")
 public interface Purchase {
   enum Standing { OPEN, PAID, CANCELLED }

@@ -3,8 +3,6 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.actor.scope.Recorder;
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -12,6 +10,7 @@ import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.object.ObjectType;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -39,7 +38,7 @@ class RequestsTest {
   }
 
   private static PlannedRequest<Integer> twice(BuyerActor actor, int number) {
-    return actor.request(Buyer.class, "2", other -> other.twice(number));
+    return actor.request(Buyer.class, "2", Buyer::twice, number);
   }
 
   private PlannedRequest<String> askGate(BuyerActor actor, String result) {
@@ -60,9 +59,9 @@ class RequestsTest {
   @Test
   void furtherArgumentsTellRepliesApartAndAnOutcomeMayBeLeftOut() {
     run(actor -> {
-      twice(actor, 1).then((Buyer own, Integer number) -> own.gotFor("one", number));
+      twice(actor, 1).then(Buyer::gotFor, "one");
       twice(actor, 2).then(Buyer::done);
-      twice(actor, -1).orElse((Buyer own) -> own.got(7));
+      twice(actor, -1).orElse(Buyer::got, 7);
     });
     assertThat(notes()).containsExactly("one 2", "done", "7");
   }
@@ -71,26 +70,11 @@ class RequestsTest {
   void aFunctionThatWouldNotPassTheResultOnFailsTheSendingCall() {
     List<Consumer<BuyerActor>> slips = List.of(
         actor -> twice(actor, 1).then((Buyer own, Integer number) -> own.got(number + 1)),
-        actor -> twice(actor, 1).then((Buyer own, Integer number) -> own.gotFor("n" + number, number)),
-        actor -> twice(actor, 1).then((Buyer own, Integer number) -> own.done()),
-        actor -> twice(actor, 1).then((Buyer own, Integer number) -> { }),
-        actor -> twice(actor, 1).then((Script other, Integer number) -> other.run("x")),
-        actor -> twice(actor, 1).then(Buyer::got).then(Buyer::done),
-        actor -> twice(actor, 1).orElse((Buyer own, HoldfastException error) -> own.gotText(error.getMessage())),
-        actor -> twice(actor, 1).orElse((Buyer own, HoldfastException error) -> {
-          if (error instanceof TooLarge) {
-            own.done();
-          } else {
-            own.failed(error);
-          }
-        }),
-        actor -> actor.request(Buyer.class, "2", other -> other.twice(1).onSuccess(actor::note)),
-        actor -> actor.request(Buyer.class, "2", other -> other.twice(1).map(number -> -number)).then(Buyer::got),
-        actor -> actor.request(Buyer.class, "2", Buyer::notes)
-            .then((Buyer own, List<String> texts) -> own.got(texts.size())));
+        actor -> twice(actor, 1).then(Script::run, "x"),
+        actor -> twice(actor, 1).then(Buyer::got).then(Buyer::done));
     assertThat(slips).allSatisfy(slip -> assertThat(run(slip).cause()).isInstanceOf(BadArguments.class));
     assertThat(kit.sent()).isEmpty();
-    assertThat(run(actor -> twice(actor, 1).then((Buyer own) -> own.gotText("x".repeat(40_000)))).cause())
+    assertThat(run(actor -> twice(actor, 1).then(Buyer::gotText, "x".repeat(40_000))).cause())
         .isInstanceOf(TooLarge.class).hasMessageContaining("keep them in the state");
   }
 
@@ -113,7 +97,7 @@ class RequestsTest {
     String large = "x".repeat(30_000);
     Future<Void> latest;
     do {
-      latest = run(actor -> twice(actor, -1).then((Buyer own) -> own.gotText(large)));
+      latest = run(actor -> twice(actor, -1).then(Buyer::gotText, large));
     } while (latest.succeeded());
     assertThat(latest.cause()).isInstanceOf(TooLarge.class).hasMessageContaining("retry or discard");
     kit.restart().failed().forEach(kit::discard);
@@ -124,12 +108,12 @@ class RequestsTest {
   void onlyActorsCanCallAnInternalOperation() {
     assertThat(kit.actor().got(1).cause()).isInstanceOf(Denied.class);
     run(actor -> {
-      actor.send(Buyer.class, "1", own -> own.got(2));
+      actor.send(Buyer.class, "1", Buyer::got, 2);
       actor.remind("r", Duration.ofSeconds(1), Buyer::done);
     });
     kit.advance(Duration.ofSeconds(1));
     assertThat(notes()).containsExactly("2", "done");
-    assertThat(Recorder.model(Buyer.class).operations()).extracting(OperationModel::name)
+    assertThat(TypedProxies.model(Buyer.class).operations()).extracting(OperationModel::name)
         .containsExactly("notes", "run", "twice");
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.SliceSearch;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.search.SearchSlice;
 import io.holdfast.actor.search.SearchTerms;
 import io.holdfast.actor.state.ReaderVersions;
@@ -97,7 +96,7 @@ final class SalesTable implements AutoCloseable {
   }
 
   Sale sale(Object key) {
-    return (Sale) TypedProxies.of(Recorder.model(Sale.class),
+    return (Sale) TypedProxies.of(TypedProxies.model(Sale.class),
         (operation, arguments) -> call(key.toString(), operation.name(), arguments));
   }
 

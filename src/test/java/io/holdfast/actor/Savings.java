@@ -32,7 +32,6 @@ public interface Savings {
   record NotedEuros(long euros, @Default("\"none\"") String note) {
   }
 
-  @Strict
   final class FirstSavings extends Actor<Euros> implements Savings {
     private final Entries<Integer, Euros> lines = entries("lines", Integer.class, Euros.class);
 
@@ -55,7 +54,6 @@ public interface Savings {
   }
 
   /** The first class reads its entries only if it knows the default of the note. */
-  @Strict
   final class NotedSavings extends Actor<NotedEuros> implements Savings {
     private final Entries<Integer, NotedEuros> lines = entries("lines", Integer.class, NotedEuros.class);
 
@@ -77,7 +75,6 @@ public interface Savings {
     }
   }
 
-  @Strict
   @StateVersion(2)
   class SecondSavings extends Actor<Cents> implements Savings, Downgrade<Cents> {
     private final Entries<Integer, Cents> lines = entries("lines", Integer.class, Cents.class)

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a deployment and its rollback do to classes without {@link Strict}, and to searches and typed reads. */
+/** What a deployment and its rollback do to classes, and to searches and typed reads. */
 class SecondVersionTest {
   private final SalesTable sales = new SalesTable(null, First.class);
 
@@ -106,7 +106,6 @@ class SecondVersionTest {
     }
   }
 
-  @Strict
   @StateVersion(2)
   static class InCents extends First {
     @Override
@@ -129,8 +128,7 @@ class SecondVersionTest {
     }
   }
 
-  @Strict
-  interface StrictConsumer {
+  interface OtherProgram {
     record State(Long funds) { }
   }
 
@@ -206,30 +204,28 @@ class SecondVersionTest {
 
   @Test
   void whatOnlyTheUpgradeKnowsIsNeitherSearchedNorReadAsNull() {
-    record Change(String key, long number, StrictConsumer.State state) { }
+    record Change(String key, long number, OtherProgram.State state) { }
     deploy(Upgraded.class);
     assertThat(sales.done(get("old"))).isEqualTo(DictValue.of("funds", 5));
     assertThat(keys("funds>0")).isEqualTo(keys("best_bid>0")).containsExactly("old");
-    assertThat(read("old", First.State.class)).isEqualTo(new First.State(5L));
     assertThatThrownBy(() -> read("old", Upgraded.State.class)).hasMessageContaining("has not upgraded it");
-    assertThatThrownBy(ActorState.of(sales.read("old"), StrictConsumer.State.class)::state)
+    assertThatThrownBy(ActorState.of(sales.read("old"), OtherProgram.State.class)::state)
         .hasMessageContaining("holdfast migrate sale/");
     assertThatThrownBy(() -> JavaValues.toJava(JavaValues.toValue(sales.read("old")), Change.class))
         .hasMessageContaining("holdfast migrate");
   }
 
   @Test
-  void aFieldThatARaisedVersionHasOnlyAddedIsNullInOlderStates() {
+  void aFieldThatARaisedVersionHasOnlyAddedIsWhatTheUpgradeGives() {
     deploy(Express.class);
     set("new", new Express.State(1L, Optional.of(true)));
     assertThat(keys("express=true")).containsExactly("new");
-    assertThat(keys("express=null")).containsExactly("old");
-    assertThat(sales.classes.find("sale").warnings().list()).singleElement().asString().contains("migrate sale/");
-    assertThat(read("old", Express.State.class)).isEqualTo(new Express.State(5L, Optional.empty()));
+    assertThat(keys("express=false")).containsExactly("old");
+    assertThat(keys("express=null")).isEmpty();
   }
 
   @Test
-  void aStrictClassNeedsItsUpgradeAlsoIfOnlyTheMeaningHasChanged() {
+  void aClassNeedsItsUpgradeAlsoIfOnlyTheMeaningHasChanged() {
     deploy(InCents.class);
     assertThat(keys("best_bid>100")).containsExactly("old");
     assertThatThrownBy(() -> read("old", First.State.class)).hasMessageContaining("has not upgraded it");
@@ -401,16 +397,10 @@ class SecondVersionTest {
     }
   }
 
-  @Strict
-  static class StrictlyMisplaced extends Misplaced {
-  }
-
   @Test
-  void marksWithoutEffectAreReported() {
-    ActorKit<Holder> kit = ActorKit.of(Misplaced.class, "1");
-    assertThat(kit.actor().get().succeeded()).isTrue();
-    assertThat(String.join("\n", kit.warnings())).contains("@Default has no effect on 'currency'", "still in use",
-        "put them on the operation", "@StateVersion has no effect", "never runs");
-    assertThatThrownBy(() -> ActorKit.of(StrictlyMisplaced.class, "1")).hasMessageContaining("has no effect");
+  void aClassWithMarksWithoutEffectIsRefusedWithAllOfThem() {
+    assertThatThrownBy(() -> ActorKit.of(Misplaced.class, "1")).hasMessageContainingAll(
+        "@Default has no effect on 'currency'", "still in use", "put them on the operation",
+        "@StateVersion has no effect", "never runs");
   }
 }

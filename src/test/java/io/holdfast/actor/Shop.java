@@ -66,7 +66,7 @@ public final class Shop {
     @Override
     public Future<Integer> add(String sku, int count) {
       setState(state().plus(sku, count));
-      send(Stock.class, sku, stock -> stock.reserve(key(), count));
+      send(Stock.class, sku, Stock::reserve, key(), count);
       remind("abandon", PATIENCE, Cart::abandon);
       return Future.succeededFuture(state().items().get(sku));
     }
@@ -78,7 +78,7 @@ public final class Shop {
 
     @Override
     public Future<Void> abandon() {
-      state().items().forEach((sku, count) -> send(Stock.class, sku, stock -> stock.reserve(key(), -count)));
+      state().items().forEach((sku, count) -> send(Stock.class, sku, Stock::reserve, key(), -count));
       delete();
       return Future.succeededFuture();
     }

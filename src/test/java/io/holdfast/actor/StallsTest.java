@@ -43,9 +43,9 @@ class StallsTest extends Steps {
   @Test
   void anAbortedMessageOrReminderIsKeptAndDoesNotHangAgain() {
     steps.put("hang", actor -> never.future());
-    let(actor -> actor.send(Script.class, "one", step("hang")));
+    let(actor -> actor.send(Script.class, "one", Script::run, "hang"));
     kit.advance(Duration.ofSeconds(2)).abort();
-    let(actor -> actor.remind("r", Duration.ZERO, step("hang")));
+    let(actor -> actor.remind("r", Duration.ZERO, Script::run, "hang"));
     assertThat(kit.advance(Duration.ofSeconds(2)).use().stalls().get(0).text()).contains("the reminder 'r' in run");
     assertThat(kit.abort().advance(Duration.ofMinutes(1)).failed()).hasSize(2)
         .allMatch(failed -> !failed.waits() && failed.error().contains("aborted"));
@@ -139,7 +139,7 @@ class StallsTest extends Steps {
     kit.restart(Actors.of(Scripted.class, () -> new Scripted(steps)).and(SlowActor.class));
     IntStream.range(0, 1_100).forEach(key -> kit.actor(Slow.class, "" + key).hangLater());
     steps.put("note", actor -> actor.note("on time"));
-    let(actor -> actor.remind("r", Duration.ofSeconds(11), step("note")));
+    let(actor -> actor.remind("r", Duration.ofSeconds(11), Script::run, "note"));
     kit.advance(Duration.ofSeconds(11));
     assertThat(notes()).containsExactly("on time");
   }
@@ -172,7 +172,7 @@ class StallsTest extends Steps {
     kit.stub("jobs", call -> {
       throw new HoldfastException.Unavailable("not yet");
     });
-    let(actor -> IntStream.range(0, 3).forEach(batch -> actor.send(Script.class, "one", step("batch"))));
+    let(actor -> IntStream.range(0, 3).forEach(batch -> actor.send(Script.class, "one", Script::run, "batch")));
     assertThat(notes()).hasSize(2);
     assertThat(kit.stub("jobs", call -> null).advance(Duration.ofSeconds(2)).failed()).isEmpty();
     assertThat(notes()).hasSize(3);
@@ -180,7 +180,7 @@ class StallsTest extends Steps {
 
   private void crawl(String page, int links, UnaryOperator<String> next) {
     steps.put(page, actor -> {
-      IntStream.range(0, links).forEach(link -> actor.send(Script.class, next.apply(actor.key()), step(page)));
+      IntStream.range(0, links).forEach(link -> actor.send(Script.class, next.apply(actor.key()), Script::run, page));
       return Future.succeededFuture();
     });
     kit.actor().run(page);

@@ -41,7 +41,6 @@ class StateCollectionsTest {
   record WithBean(Bean bean) {
   }
 
-  @Strict
   static final class NamesActor extends Actor<Names> implements Board {
     private final Supplier<Names> first;
     private final BiFunction<NamesActor, String, Object> step;

@@ -72,7 +72,6 @@ class StateSearchTest {
       items.tea=null                      | 10 2
       note=null                           | 2
       note=a=b                            | 100
-      note=1.1                            | 10
       note="1.1"                          | ''
       legacy?=null                        | 10 100 2
       """)
@@ -143,7 +142,7 @@ class StateSearchTest {
   void conditionsHaveLimitsAndAreData() {
     for (Object[] where : List.of(Collections.nCopies(StateCondition.MOST + 1, "count>0").toArray(),
         new Object[] {"note=" + "x".repeat(5_000)}, new Object[] {"items" + ".a".repeat(8) + "=1"},
-        new Object[] {"note=" + "[".repeat(9) + "]".repeat(9)})) {
+        new Object[] {"items=" + "[".repeat(9) + "]".repeat(9)})) {
       assertThat(sales.page("", 10, where).cause()).isInstanceOf(TooLarge.class);
     }
     assertThat(keys("note=a=b or 1=1")).isEmpty();

@@ -28,8 +28,4 @@ class Steps {
   final List<Object> notes() {
     return kit.actor().notes().result();
   }
-
-  static Consumer<Script> step(String name) {
-    return script -> script.run(name);
-  }
 }

@@ -10,21 +10,17 @@ import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypeModel;
 import io.holdfast.schema.Warnings;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.util.Comparator;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the mark applies beyond the class of an actor. {@link OddActorsTest} has the checks of actors. */
+/** What would be lost is refused. {@link StatesComeBackTest} has more checks. */
 class StrictTest {
   public record Day(Object day) {
   }
@@ -50,57 +46,46 @@ class StrictTest {
     }
   }
 
-  @Strict
-  @StateVersion(1)
-  public static class StrictDiary extends Diary {
-  }
-
+  @Strict // which is still a valid mark
   @SharedType("taker")
   interface Taker {
     Future<Void> take(SortedSet<String> names);
   }
 
-  @Strict
-  @SharedType("taker")
-  interface StrictTaker extends Taker {
-  }
+  static final class CountingActor extends Actor<ActorTest.Count> implements ActorTest.Tally {
+    private int count;
 
-  static final class SharingActor extends ActorTest.CachingActor {
-    private final Supplier<Integer> helper = this::add;
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
 
     @Override
     public Future<Integer> count() {
-      return helper.get() == 1 ? Future.succeededFuture(1) : Promise.<Integer>promise().future();
+      return Future.succeededFuture(++count);
     }
   }
 
   @Test
-  void aPlainClassIsRefusedOnlyWithTheMark(@TempDir Path data) {
+  void aCounterOutsideTheStateIssuesNoNumberThatItWouldIssueAgain() {
+    ActorKit<ActorTest.Tally> kit = ActorKit.of(CountingActor.class, "1");
+    assertThat(kit.actor().count().cause()).hasMessageContaining("CountingActor.count, which is lost");
+    assertThat(kit.restart().actor().count().cause()).hasMessageContaining("keep that in the state");
+  }
+
+  @Test
+  void aPlainClassIsRefusedIfItsStateWouldNotComeBack(@TempDir Path data) {
     try (KeptHost kept = KeptHost.start(data)) {
-      Vertx vertx = kept.host().vertx();
-      vertx.deployVerticle(SharedVerticle.durable("lenient", Diary.class, Diary::new)).await();
-      vertx.deployVerticle(SharedVerticle.durable("strict", StrictDiary.class, StrictDiary::new)).await();
-      kept.call("lenient", "note");
-      assertThat(kept.call("lenient", "note")).isEqualTo(Value.of(true));
-      assertThatThrownBy(() -> kept.call("strict", "note")).hasMessageContaining("would come back as");
+      kept.host().vertx().deployVerticle(SharedVerticle.durable("diary", Diary.class, Diary::new)).await();
+      assertThatThrownBy(() -> kept.call("diary", "note")).hasMessageContaining("would come back as");
     }
   }
 
   @Test
-  void aClientRefusesAnArgumentOnlyIfTheInterfaceHasTheMark() {
+  void aClientRefusesAnArgumentThatWouldArriveChanged() {
     SortedSet<String> names = new TreeSet<>(Comparator.reverseOrder());
-    assertThat(TypeModel.of(Taker.class).operation("take").arguments(new Object[] {names}).size()).isOne();
-    assertThatThrownBy(() -> TypeModel.of(StrictTaker.class).operation("take").arguments(new Object[] {names}))
+    assertThatThrownBy(() -> TypeModel.of(Taker.class).operation("take").arguments(new Object[] {names}))
         .hasMessageContaining("its comparator");
-  }
-
-  @Test
-  void anOperationThatWaitsInTheInstanceOfAnEarlierOneGivesAWarning() {
-    ActorKit<ActorTest.Tally> kit = ActorKit.of(SharingActor.class, "1");
-    kit.actor().count();
-    assertThat(kit.warnings()).isEmpty();
-    kit.actor().count();
-    assertThat(kit.warnings()).singleElement().asString().contains("share one instance", "@Strict");
   }
 
   @Test

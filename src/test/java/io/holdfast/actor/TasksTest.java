@@ -69,7 +69,7 @@ class TasksTest {
   }
 
   private static PlannedTask charge(BuyerActor actor) {
-    return actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::charged).orElse(Buyer::failed);
+    return actor.task(Bank.class, Bank::charge, "1").then(Buyer::charged).orElse(Buyer::failed);
   }
 
   @Test
@@ -157,7 +157,7 @@ class TasksTest {
   @Test
   void methodsMayBlockAndSayThatNoAttemptWouldHelp() {
     run(actor -> {
-      actor.task(Bank.class, bank -> bank.count("abc")).then(Buyer::got);
+      actor.task(Bank.class, Bank::count, "abc").then(Buyer::got);
       actor.task(Bank.class, Bank::ring).then(Buyer::done).orElse(Buyer::failed);
     });
     assertThat(notes()).containsExactly("3", "Failed: java.lang.IllegalStateException: wrapped");
@@ -225,12 +225,11 @@ class TasksTest {
   @Test
   void slipsFailTheSendingCall() {
     List<Consumer<BuyerActor>> slips = List.of(
-        actor -> actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::gotTexts),
-        actor -> actor.task(Bank.class, bank -> bank.charge("1")).then(Buyer::got),
-        actor -> actor.task(Bank.class, bank -> bank.count("1")).then(Buyer::gotText),
+        actor -> actor.task(Bank.class, Bank::charge, "1").then(Buyer::gotTexts),
+        actor -> actor.task(Bank.class, Bank::charge, "1").then(Buyer::got),
+        actor -> actor.task(Bank.class, Bank::count, "1").then(Buyer::gotText),
         actor -> actor.task(Bank.class, Bank::ring).then(Buyer::charged),
         actor -> actor.task(Bank.class, bank -> { }),
-        actor -> actor.task(Bank.class, bank -> bank.charge("1").compose(first -> bank.charge("2"))),
         actor -> charge(actor).attempts(0),
         actor -> charge(actor).timeout(Duration.ZERO),
         actor -> charge(actor).timeout(Duration.ofDays(31)),
@@ -253,7 +252,7 @@ class TasksTest {
   void largeResultsWaitForTheirContinuationsWhichMayStillSend() {
     String result = "r".repeat(900_000);
     Consumer<BuyerActor> half = actor -> IntStream.range(0, 24).forEach(i ->
-        actor.task(Echo.class, echo -> echo.of("a".repeat(600_000))).then(Buyer::cancel));
+        actor.task(Echo.class, Echo::of, "a".repeat(600_000)).then(Buyer::cancel));
     run(half.andThen(actor -> {
       steps.add(half);
       actor.send(Buyer.class, "1", Buyer::run);
@@ -274,7 +273,7 @@ class TasksTest {
       return null;
     }).restart(buyers.withTasks(Echo.class, text -> ran.add(text) ? result : "", 1));
     isDown = true;
-    run(actor -> IntStream.range(0, 60).forEach(i -> actor.task(Echo.class, echo -> echo.of("")).then(Buyer::gotText)));
+    run(actor -> IntStream.range(0, 60).forEach(i -> actor.task(Echo.class, Echo::of, "").then(Buyer::gotText)));
     kit.advance(Duration.ofSeconds(2));
     assertThat(ran).as("those in the outbox, and as many again").hasSizeBetween(30, 40);
     assertThat(use().lastError().orElseThrow().text()).contains("has not taken the results");

@@ -78,22 +78,20 @@ class TypedConditionsTest {
 
   private final Warnings warnings = new Warnings();
 
-  private static ClassSchema schema(boolean isStrict) {
-    Map<Value, Value> document = new HashMap<>(new CallSchemas().ofActor(TypeModel.of(AnyActor.class),
-        StateModel.ofActor(Parcel.class, Parcel.class), Map.of(), List.of()).toValue().entries());
-    document.put(Value.of("strict"), Value.of(isStrict));
-    return ClassSchema.parse(new DictValue(document));
+  private static ClassSchema schema() {
+    return new CallSchemas().ofActor(TypeModel.of(AnyActor.class), StateModel.ofActor(Parcel.class, Parcel.class),
+        Map.of(), List.of());
   }
 
-  private String found(Object where, boolean isStrict) {
+  private String found(Object where) {
     StateCondition condition = StateCondition.of(List.of(JavaValues.toValue(where)),
-        new ClassView("parcel", schema(isStrict), List.of(), warnings)).get(0);
+        new ClassView("parcel", schema(), List.of(), warnings)).get(0);
     String keys = PARCELS.keySet().stream()
         .filter(key -> condition.holdsFor(new StateSet(1, (DictValue) JavaValues.toValue(PARCELS.get(key)))))
         .collect(Collectors.joining());
     condition.requireSensible(Set.of());
     if (where instanceof String text && text.matches("[\\w.?]+=[^\\[{,=<>']+")) {
-      assertThat(found(text.replace("=", " in [") + "]", isStrict)).as("%s with 'in'", text).isEqualTo(keys);
+      assertThat(found(text.replace("=", " in [") + "]")).as("%s with 'in'", text).isEqualTo(keys);
     }
     return keys;
   }
@@ -137,8 +135,7 @@ class TypedConditionsTest {
       zip="1 AND retries>10"        | ``
       """)
   void aConditionFindsWhatTheClassWouldSee(String condition, String keys) {
-    assertThat(found(condition, true)).isEqualTo(keys);
-    assertThat(found(condition, false)).isEqualTo(keys);
+    assertThat(found(condition)).isEqualTo(keys);
     assertThat(warnings.list()).isEmpty();
   }
 
@@ -167,17 +164,13 @@ class TypedConditionsTest {
       month=09/2026            | such as 2026-12
       """)
   void aSlipIsRefusedWithTheForm(String condition, String says) {
-    for (boolean isStrict : List.of(true, false)) {
-      assertThatThrownBy(() -> found(condition, isStrict)).isInstanceOf(BadArguments.class).hasMessageContaining(says);
-    }
+    assertThatThrownBy(() -> found(condition)).isInstanceOf(BadArguments.class).hasMessageContaining(says);
   }
 
   @ParameterizedTest
   @CsvSource(quoteCharacter = '`', value = {"zip=‘9’", "zip=1*", "zip=%1%", "zip=None"})
-  void theSyntaxOfAnotherLanguageIsRefusedOnlyByAStrictClass(String condition) {
-    assertThatThrownBy(() -> found(condition, true)).hasMessageContaining("exactly the text");
-    assertThat(found(condition, false)).isEmpty();
-    assertThat(warnings.list()).hasSize(1);
+  void theSyntaxOfAnotherLanguageIsRefused(String condition) {
+    assertThatThrownBy(() -> found(condition)).hasMessageContaining("exactly the text");
   }
 
   /** The schemas are those that Python writes. An empty cell is a state without the field. */
@@ -194,21 +187,18 @@ class TypedConditionsTest {
       "enum":["b","d"],"x-names":["B","D"] |                       | "b"                   | "at=null"
       "type":"string"                      | "x"                   |                       | "at=x"
       """)
-  void onlyAStrictClassRefusesATextBoundOrAVaryingDefault(String field, String hit, String miss, String where) {
-    assertThat(holds(field, where, false, hit, miss)).containsExactly(true, false);
-    assertThat(holds(field, where, false)).isEmpty();
-    assertThatThrownBy(() -> holds(field, where, true, hit, miss)).isInstanceOf(BadArguments.class);
+  void aTextBoundOrAVaryingDefaultIsRefused(String field, String hit, String miss, String where) {
+    assertThatThrownBy(() -> holds(field, where, hit, miss)).isInstanceOf(BadArguments.class);
   }
 
   @Test
-  void anOrderWithNullFindsNothingWhileAllStatesHaveNull() {
-    assertThat(holds("", "\"at>=null\"", false, "null")).containsExactly(false);
-    assertThatThrownBy(() -> holds("", "\"at>=null\"", true, "null")).hasMessageContaining("neither less");
+  void anOrderWithNullIsRefusedAlsoWhileAllStatesHaveNull() {
+    assertThatThrownBy(() -> holds("", "\"at>=null\"", "null")).hasMessageContaining("neither less");
   }
 
-  private List<Boolean> holds(String field, String where, boolean isStrict, String... stored) {
+  private List<Boolean> holds(String field, String where, String... stored) {
     ClassSchema schema = ClassSchema.parse(ValueJson.fromText("""
-        {"strict": %s, "operations": {}, "state": {"properties": {"at": {%s}}}}""".formatted(isStrict, field)));
+        {"operations": {}, "state": {"properties": {"at": {%s}}}}""".formatted(field)));
     StateCondition condition = StateCondition.of(List.of(ValueJson.fromText(where)),
         new ClassView("visit", schema, List.of(schema), warnings)).get(0);
     List<Boolean> found = Stream.of(stored).map(at -> condition.holdsFor(
@@ -219,26 +209,21 @@ class TypedConditionsTest {
 
   @ParameterizedTest
   @CsvSource({"payment.type, cheque", "month, never", "due, ''", "retries, many"})
-  void aProgramMayLookForAValueThatTheTypeDoesNotHave(String path, String value) {
-    assertThat(found(List.of(path, "=", value), false)).isEmpty();
-    assertThat(found(List.of(path, "!=", value), false)).isEqualTo("ab");
-    assertThat(warnings.list()).hasSize(1);
-    assertThatThrownBy(() -> found(List.of(path, "=", value), true)).isInstanceOf(BadArguments.class);
+  void aProgramMayNotLookForAValueThatTheTypeDoesNotHave(String path, String value) {
+    assertThatThrownBy(() -> found(List.of(path, "=", value))).isInstanceOf(BadArguments.class);
   }
 
   @Test
-  void onlyAStrictClassComparesTextAsText() {
-    assertThat(List.of(found("zip=1.1", true), found("zip>10", true))).containsExactly("", "b");
-    assertThat(List.of(found("zip=1.1", false), found("zip>10", false))).containsExactly("a", "");
-    assertThat(warnings.list()).singleElement().asString().contains("compared text as a number");
+  void textIsComparedAsText() {
+    assertThat(List.of(found("zip=1.1"), found("zip>10"))).containsExactly("", "b");
   }
 
   @Test
   void theValuesOfProgramsAreReadByTheTypeToo() {
-    assertThat(found(List.of("due", "<", DUE.plusDays(1)), true)).isEqualTo("a");
-    assertThat(found(List.of("tags", "=", "gift"), true)).isEqualTo("a");
-    assertThat(found(List.of("seats", "=", Set.of(new Seat(7, "A"))), true)).isEqualTo("a");
-    assertThatThrownBy(() -> found(List.of("sent", ">", 1_900_000_000_000L), false)).hasMessageContaining("a time");
+    assertThat(found(List.of("due", "<", DUE.plusDays(1)))).isEqualTo("a");
+    assertThat(found(List.of("tags", "=", "gift"))).isEqualTo("a");
+    assertThat(found(List.of("seats", "=", Set.of(new Seat(7, "A"))))).isEqualTo("a");
+    assertThatThrownBy(() -> found(List.of("sent", ">", 1_900_000_000_000L))).hasMessageContaining("a time");
   }
 
   @Test
@@ -248,7 +233,7 @@ class TypedConditionsTest {
     state.putAll(((DictValue) json.read("""
         {"due": "2026/12/15", "sent": "2026-12-01 10:00", "ZIP": "089", "zip": 1.10, "stock": {"LARGE": "1"},
          "by_day": {"2026-12-15": 3}, "payment": {"type": "card", "fee": 0.30}, "month": "2026-9"}""")).entries());
-    ClassSchema schema = schema(true);
+    ClassSchema schema = schema();
     assertThat(JavaValues.toJava(Decoder.ofPerson(json, schema).stored(new DictValue(state), schema, null, null),
         Parcel.class)).isEqualTo(PARCELS.get("a"));
   }
@@ -256,7 +241,7 @@ class TypedConditionsTest {
   @ParameterizedTest
   @CsvSource({"1.000", "1.5", "1e1000", "0x10", "١٢", "1_0"})
   void aWholeNumberIsNeitherRoundedNorGuessed(String word) {
-    ClassSchema schema = schema(true);
+    ClassSchema schema = schema();
     assertThatThrownBy(() -> Decoder.ofPerson(new ExactJson(), schema).word(word,
         schema.state().part(Value.of("retries")), null, "retries", Value::of)).hasMessageContaining("whole number");
   }

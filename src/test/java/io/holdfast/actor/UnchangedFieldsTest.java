@@ -29,7 +29,6 @@ class UnchangedFieldsTest {
   record Cents(String customer, long placed, BigDecimal size, long cents) {
   }
 
-  @Strict
   @Index({"customer", "placed"})
   public static class InEuros extends Actor<Euros> implements Bill {
     @Override
@@ -44,7 +43,6 @@ class UnchangedFieldsTest {
     }
   }
 
-  @Strict
   @StateVersion(2)
   @Index({"customer", "placed"})
   @Index("size")

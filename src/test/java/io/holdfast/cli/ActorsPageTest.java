@@ -117,7 +117,6 @@ class ActorsPageTest {
           Future<Void> mail(String tenant, String id);
         }
 
-        @Strict
         public static class SenderActor extends Actor<SenderActor.State> implements Sender {
           public record State(long unused) {}
 

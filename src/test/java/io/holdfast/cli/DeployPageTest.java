@@ -18,7 +18,6 @@ class DeployPageTest {
   void theAccountGoesToItsSecondVersionAndBack(@TempDir Path classes) throws Exception {
     ShopExample.compile(classes, "Guide", IMPORTS + String.join("\n", ShopExample.blocks("docs/deploy.md")) + """
         @StateVersion(1)
-        @Strict
         class First extends Actor<First.State> implements Account {
           record State(String owner, long balance) {}
           private final Entries<String, Long> limits = entries("limits", String.class, Long.class);

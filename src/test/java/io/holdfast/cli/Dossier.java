@@ -3,7 +3,6 @@ package io.holdfast.cli;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.RetryAfter;
-import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.JavaValues;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  * file exists, and then append their texts to it. Version 2 stores cents, and has renamed the operations. Keep
  * {@code src/test/python/dossiers} the same.
  */
-@Strict
 public abstract class Dossier extends Actor<Dossier.Fee> {
   static volatile Path gate;
 

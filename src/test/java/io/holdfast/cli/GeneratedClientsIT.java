@@ -70,7 +70,7 @@ class GeneratedClientsIT {
         host.at("python"), "--processes", "1");
     worker.awaitLine("READY");
     host.call("java_echo/first", "count"); // A class of Java tells its entries with its first instance.
-    until("the worker has offered its classes", () -> host.run("types", "python_echo", "lenient_echo").code() == 0);
+    until("the worker has offered its classes", () -> host.run("types", "python_echo").code() == 0);
   }
 
   private List<String> users(String... arguments) throws Exception {

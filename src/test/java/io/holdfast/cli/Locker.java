@@ -60,13 +60,13 @@ public interface Locker {
           setState(new Site(now.city(), now.readings() + 1, now.fee(), now.status()));
         }
         case "wipe" -> log.clear();
-        case "remind" -> this.<Locker>remind(step[1], Duration.ofMillis(Long.parseLong(step[2])), it -> it.due(later));
+        case "remind" -> remind(step[1], Duration.ofMillis(Long.parseLong(step[2])), Locker::due, later);
         case "every" ->
-            this.<Locker>remindEvery(step[1], Duration.ofMillis(Long.parseLong(step[2])), it -> it.due(later));
+            remindEvery(step[1], Duration.ofMillis(Long.parseLong(step[2])), Locker::due, later);
         case "cancel" -> cancelReminder(step[1]);
         case "delete" -> delete();
         case "charge" -> task(Till.class, Till::charge, key()).then(Locker::charged);
-        case "tell" -> send(Locker.class, step[1], other -> other.good("trip, read"));
+        case "tell" -> send(Locker.class, step[1], Locker::good, "trip, read");
         case "refuse" -> throw new IllegalStateException("refused");
         case "trip" -> Objects.requireNonNull(isBuggy ? null : now);
         default -> { }

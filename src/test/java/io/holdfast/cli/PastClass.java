@@ -129,6 +129,7 @@ record PastClass(VersionChange change, Holder holder, boolean isJava, boolean is
   }
 
   private String java(Map<String, String> parts, boolean upgrades) {
+    parts.put("strict", isStrict ? "@Strict" : "");
     parts.put("upgrade", !upgrades ? ""
         : "protected Item upgrade(long from, Map<String, Object> old) { return new Item(" + parts.get("expects")
         + "); }");
@@ -193,6 +194,6 @@ record PastClass(VersionChange change, Holder holder, boolean isJava, boolean is
   }
 
   private VersionSources sources(Shape shape) {
-    return new VersionSources(new Subject(change(change.name(), shape, shape), isJava, isStrict), 1);
+    return new VersionSources(new Subject(change(change.name(), shape, shape), isJava), 1);
   }
 }

@@ -28,14 +28,14 @@ public class PatientActor extends Actor<PatientActor.State> implements Patient {
   @Override
   public Future<Void> plan(String text) {
     for (int i = 0; i < REMINDERS; i++) {
-      remind("visit " + i, Duration.ofDays(30), (Patient patient) -> patient.write(text));
+      remind("visit " + i, Duration.ofDays(30), Patient::write, text);
     }
     return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> writeTo(String other, String text) {
-    request(Patient.class, other, patient -> patient.write(text)).then(Patient::leave);
+    request(Patient.class, other, Patient::write, text).then(Patient::leave);
     return Future.succeededFuture();
   }
 

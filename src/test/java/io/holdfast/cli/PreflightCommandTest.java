@@ -146,7 +146,7 @@ class PreflightCommandTest {
         """);
 
     assertThat(String.join("\n", host.preflight(directory, "orders").out())).contains(
-        "order: 1 continuation and 2,100 reminders fit", "2,100 states would be read with a loss",
+        "order: 1 continuation and 2,100 reminders fit", "2,100 states would be declined",
         "the keys of the entries 'notes' are stored as numbers", "@holdfast.Formerly(\"move\")");
     refused("Python has ended", "no_such_module");
     refused("it has no class of actors", "json");

@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Versions of one class for {@link PreflightCommandTest}. The first uses only what version 0.4 has. */
@@ -66,14 +64,14 @@ public final class PreflightOrders {
     public Future<Void> place(long total, int lines) {
       setState(new Placed(total, Set.of(new Seat(1, 2))));
       LongStream.range(0, lines).forEach(line -> notes.put(line, "tea"));
-      remind("expiry", Duration.ofDays(1), (Consumer<First>) First::expire); // a form that version 0.4 has
+      remind("expiry", Duration.ofDays(1), First::expire);
       return Future.succeededFuture();
     }
 
     @Override
     public Future<Void> pay() {
-      task(Bank.class, (Consumer<Bank>) bank -> bank.charge(7)).pauses(Duration.ofDays(1), Duration.ofDays(1))
-          .then((BiConsumer<First, String>) First::charged);
+      task(Bank.class, Bank::charge, 7L).pauses(Duration.ofDays(1), Duration.ofDays(1))
+          .then(First::charged);
       send(ObjectCall.of("order/" + key(), "move", "here", "there")); // so it has no names
       return Future.succeededFuture();
     }

@@ -30,6 +30,8 @@ class ReleasedPastIT {
   private static final String ALL = ".*";
   private static final String USUAL = "lax_(undo_add_and_set_(model|record_in_bean)|add_(flag|optional)_raised"
       + "|(replace|add_list|add_factory|same_time)_plain|same_optional_model)";
+  /** These ask how a lenient class searched, wrote and was called, and not for what it has stored. */
+  private static final String OF_LENIENCE = "lax_\\w+ (find.*|raw.*|call|rewritten|any|new_any)";
 
   /** A line of {@code differences.txt}. */
   private record Difference(String run, String cells, String was, String is) {
@@ -75,7 +77,7 @@ class ReleasedPastIT {
     List<String> ids = program.classes(release).stream().map(PastClass::id).toList();
     assertThat(ids.stream().filter(id -> !recorded.containsKey(id + " state")))
         .as("classes that src/test/released/past/record has not recorded").isEmpty();
-    recorded.keySet().removeIf(cell -> !cell.split(" ")[0].matches(rows));
+    recorded.keySet().removeIf(cell -> !cell.split(" ")[0].matches(rows) || cell.matches(OF_LENIENCE));
     assertThat(recorded).isNotEmpty();
     Map<String, String> answers = program.replay(release, ids.stream().filter(id -> id.matches(rows)).toList());
     List<Difference> differences = Difference.of(release + " " + language);
@@ -88,7 +90,9 @@ class ReleasedPastIT {
           .orElseGet(() -> old.equals(FAILS) ? converted(cell, recorded, answers) : old);
       String answer = answers.getOrDefault(cell, "no answer");
       boolean mayWorkNow = old.equals(FAILS) && listed.isEmpty() && !cell.startsWith("strict_");
-      if (!mayWorkNow && !expected.equals(answer.startsWith(FAILS) ? FAILS : answer)) {
+      // What is declined stays stored. But the states and entries of a lenient class must open as they did.
+      boolean isDeclinedNow = answer.startsWith(FAILS) && cell.matches("lax_\\w+ (?!state$|entry$).*");
+      if (!mayWorkNow && !isDeclinedNow && !expected.equals(answer.startsWith(FAILS) ? FAILS : answer)) {
         faults.add(cell + ": expected " + expected + ", but got " + answer);
       }
     });

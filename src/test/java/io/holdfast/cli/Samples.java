@@ -1,7 +1,6 @@
 package io.holdfast.cli;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
@@ -84,7 +83,6 @@ public interface Samples {
 
   Future<String> lines(List<Line> value);
 
-  @Strict
   class SamplesActor extends Actor<AllTypes> implements Samples {
     @Override
     protected AllTypes initial() {

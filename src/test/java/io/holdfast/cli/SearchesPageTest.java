@@ -9,7 +9,6 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorKit;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Index;
-import io.holdfast.actor.Strict;
 import io.holdfast.client.ActorPage;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
@@ -54,7 +53,6 @@ class SearchesPageTest {
     Future<Void> place(String customer, BigDecimal total);
   }
 
-  @Strict
   @StateVersion(1)
   public static class OrderActor extends Actor<Order.State> implements Order {
     @Override

@@ -78,7 +78,7 @@ class TaskOperationsIT {
     @Override
     public Future<Void> pay(int seconds) {
       setState(new State("paying"));
-      task(Cards.class, cards -> cards.charge(seconds)).timeout(Duration.ofHours(1)).then(Till::paid);
+      task(Cards.class, Cards::charge, seconds).timeout(Duration.ofHours(1)).then(Till::paid);
       return Future.succeededFuture();
     }
 
@@ -96,8 +96,8 @@ class TaskOperationsIT {
 
     @Override
     public Future<Void> meet(String other) {
-      send(Till.class, other, till -> till.compare(key()));
-      send(Till.class, key(), till -> till.compare(other));
+      send(Till.class, other, Till::compare, key());
+      send(Till.class, key(), Till::compare, other);
       return Future.succeededFuture();
     }
 

@@ -149,7 +149,7 @@ class TypedInputIT {
         "worker", "samples", "--at", host.at("python"), "--processes", "1");
     http = new Program(vertx, host.port("http")).signedIn();
     worker.awaitLine("READY");
-    until("the worker has offered its classes", () -> Stream.of("python_samples", "lenient")
+    until("the worker has offered its classes", () -> Stream.of("python_samples", "approval")
         .allMatch(type -> http.get("/api/objects/" + type + "%2F1").status() == 200));
     for (String actors : LANGUAGES) {
       http.call("/api/objects/" + actors + "%2Fsample/fill", "[true]");
@@ -322,30 +322,15 @@ class TypedInputIT {
 
   @Test
   @ReleaseTest
-  void withTheExactFormsTheShellConvertsOnlyForAStrictClass() throws Exception {
-    assertThat(callWithForms("0.4", "lenient/1", "label", "42")).containsExactly("'42'");
-    assertThat(callWithForms("0.4-exact", "lenient/1", "label", "42")).containsExactly("42");
-    assertThat(callWithForms("0.4-exact", "python_samples/1", "text", "1.10")).containsExactly(SAME);
-  }
-
-  private List<String> callWithForms(String forms, String actor, String operation, String word) throws Exception {
-    return succeeded(CommandRun.fork(Path.of("."), Map.of(AuthKey.VARIABLE, TestHost.KEY,
-        "HOLDFAST_VALUE_FORMS", forms), "call", "--at", host.at("bridge"), actor, operation, word).ended()).out();
-  }
-
-  @Test
-  @ReleaseTest
-  void aClassThatIsNotStrictDecidesItselfExceptForFlagsAndUnits() throws Exception {
-    assertThat(shell("call", "lenient/1", "decide", "False")).isEqualTo("declined");
-    assertThat(shell("call", "lenient/1", "decide", "nope")).contains("'approved' takes true or false");
-    Ended passed = succeeded(host.run("call", "lenient/1", "limit", "unlimited"));
-    assertThat(passed.out()).containsExactly("'unlimited'");
-    assertThat(passed.onlyError()).contains("warning: 'most' takes a whole number");
-    assertThat(host.run("call", "lenient/1", "limit", "{'a': 1}").code()).isEqualTo(2);
-    assertThat(shell("state", "lenient/1", "--set", "grace=30")).contains("such as 30s");
-    assertThat(shell("state", "lenient/1", "--set", "grace=30000000")).isEqualTo("{\"grace\":30000000}");
-    assertThat(shell("state", "lenient/", "--where", "grace=30000000", "--where", "grace=30s")).contains("lenient/1");
+  void whatDoesNotFitIsRefusedWithItsForm() throws Exception {
+    assertThat(shell("call", "approval/1", "decide", "False")).isEqualTo("declined");
+    assertThat(shell("call", "approval/1", "decide", "nope")).contains("'approved' takes true or false");
+    assertThat(shell("call", "approval/1", "limit", "unlimited")).contains("'most' takes a whole number");
+    succeeded(host.run("call", "approval/1", "limit", "1"));
+    assertThat(shell("state", "approval/1", "--set", "grace=30")).contains("such as 30s");
+    assertThat(shell("state", "approval/1", "--set", "grace=30s")).isEqualTo("{\"grace\":30000000}");
+    assertThat(shell("state", "approval/", "--where", "grace=30s")).contains("approval/1");
     assertThat(shell("call", "cart/1", "add", "7", "2,5")).contains("'count' takes a whole number, such as");
-    assertThat(http.post("/api/objects/lenient%2F1/decide?convert=yes", "[true]").message()).contains("true or false");
+    assertThat(http.post("/api/objects/approval%2F1/decide?convert=yes", "[true]").message()).contains("true or false");
   }
 }

@@ -18,8 +18,6 @@ record VersionChange(String name, Shape first, Shape second, String forwards, St
   static final char DOUBTED = '?';
   /** It declines, and preflight reports it. */
   static final char DECLINES = 'x';
-  /** A strict class declines. Another class may go on as earlier releases did. Preflight reports both. */
-  static final char STRICT_DECLINES = 's';
   /** Java declines, and Python gives the right value, because its callers ask the host for later names. */
   private static final char JAVA_DECLINES = 'j';
 
@@ -66,29 +64,29 @@ record VersionChange(String name, Shape first, Shape second, String forwards, St
     return List.of(
         row("======", "===?==", "add_default", BASE, defaulted),
         row("======", "=xxx==", "add_and_set", BASE, set),
-        row("ssxxss", "=xxx==", "add_required", BASE, required),
-        row("======", "====js", "rename_marked", BASE, marked),
-        row("xxs?ss", "xxs?ss", "rename", BASE, renamed),
-        row("===s==", "===s==", "reorder", BASE, reordered),
-        row("===s==", "===s==", "reorder_defaults", Shape.of(label, price), Shape.of(price, label)),
-        row("ssssss", "ssssss", "retype", BASE, retyped),
+        row("xxxxxx", "=xxx==", "add_required", BASE, required),
+        row("======", "====jx", "rename_marked", BASE, marked),
+        row("xxx?xx", "xxx?xx", "rename", BASE, renamed),
+        row("===x==", "===x==", "reorder", BASE, reordered),
+        row("===x==", "===x==", "reorder_defaults", Shape.of(label, price), Shape.of(price, label)),
+        row("xxxxxx", "xxxxxx", "retype", BASE, retyped),
         row("======", "===?==", "nested_add_default", deep, defaulted.nested()),
-        row("======", "xsss==", "nested_add_and_set", deep, set.nested()),
-        row("ssssss", "xsss==", "nested_add_required", deep, required.nested()),
-        row("======", "====js", "nested_rename_marked", deep, marked.nested()),
-        row("xxxxss", "xxxxss", "nested_rename", deep, renamed.nested()),
+        row("======", "xxxx==", "nested_add_and_set", deep, set.nested()),
+        row("xxxxxx", "xxxx==", "nested_add_required", deep, required.nested()),
+        row("======", "====jx", "nested_rename_marked", deep, marked.nested()),
+        row("xxxxxx", "xxxxxx", "nested_rename", deep, renamed.nested()),
         row("======", "======", "nested_reorder", deep, reordered.nested()),
-        row("ssssss", "ssssss", "nested_retype", deep, retyped.nested()),
+        row("xxxxxx", "xxxxxx", "nested_retype", deep, retyped.nested()),
         row("======", "===???", "constant_add", colors, colors.constants("BLUE", "GREEN", "RED")),
-        row("======", "xxxxss", "constant_add_and_use", colors,
+        row("======", "xxxxxx", "constant_add_and_use", colors,
             Shape.of(COLOR.writing("Color.BLUE")).constants("BLUE", "GREEN", "RED")),
-        row("======", "====js", "constant_rename_marked", colors, ruby.constants("GREEN", "RUBY<RED")),
-        row("xxxxss", "xxxxss", "constant_rename", colors, ruby.constants("GREEN", "RUBY")),
+        row("======", "====jx", "constant_rename_marked", colors, ruby.constants("GREEN", "RUBY<RED")),
+        row("xxxxxx", "xxxxxx", "constant_rename", colors, ruby.constants("GREEN", "RUBY")),
         row("======", "===???", "member_add", payments, payments.union("Gift", "Cash", "Card")),
-        row("======", "xxxxss", "member_add_and_use", payments,
+        row("======", "xxxxxx", "member_add_and_use", payments,
             Shape.of(PAYMENT.writing("new Gift(1)")).union("Gift", "Cash", "Card")),
-        row("======", "====js", "member_rename_marked", payments, visa.union("Cash", "Visa<Card")),
-        row("xxxxss", "xxxxss", "member_rename", payments, visa.union("Cash", "Visa")),
+        row("======", "====jx", "member_rename_marked", payments, visa.union("Cash", "Visa<Card")),
+        row("xxxxxx", "xxxxxx", "member_rename", payments, visa.union("Cash", "Visa")),
         row("======", "======", "operation_rename_marked", BASE, BASE.operation("accept<take")),
         row("==xx==", "==xx==", "operation_rename", BASE, BASE.operation("accept")));
   }

@@ -173,7 +173,6 @@ class VersionChangesIT {
     boolean isAsExpected = switch (expected) {
       case VersionChange.RIGHT, VersionChange.DOUBTED -> verdict.equals("right");
       case VersionChange.DECLINES -> verdict.startsWith(DECLINED);
-      case VersionChange.STRICT_DECLINES -> verdict.startsWith(DECLINED) || !subject.isStrict();
       default -> throw new IllegalArgumentException("the table has the unknown sign " + expected);
     };
     if (!isAsExpected || (reported == null) != (expected == VersionChange.RIGHT)) {

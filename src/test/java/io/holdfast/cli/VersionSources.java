@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the classes of one version of all {@link VersionChange}s, from the templates in the resources. */
 final class VersionSources {
@@ -24,15 +23,14 @@ final class VersionSources {
   private static final Map<String, String> BLANKS = Map.of("text", "\"\"", "number", "0", "lines", "List.of()",
       "Color", "Color.GREEN", "Payment", "new Cash(0)");
 
-  /** The classes of one row, in one language, strict or not. */
-  record Subject(VersionChange change, boolean isJava, boolean isStrict) {
+  /** The classes of one row, in one language. */
+  record Subject(VersionChange change, boolean isJava) {
     static List<Subject> all(boolean isJava) {
-      return VersionChange.all().stream()
-          .flatMap(change -> Stream.of(true, false).map(isStrict -> new Subject(change, isJava, isStrict))).toList();
+      return VersionChange.all().stream().map(change -> new Subject(change, isJava)).toList();
     }
 
     String type() {
-      return (isJava ? "java_" : "python_") + (isStrict ? "strict_" : "lax_") + change.name();
+      return (isJava ? "java_" : "python_") + change.name();
     }
 
     String javaClass() {
@@ -90,7 +88,7 @@ final class VersionSources {
         + declare("public sealed interface Payment {} %s", shape.payments(), " ",
             each -> former(each, mark) + "public record " + name(each) + "(long cents) implements Payment {}");
     Map<String, String> parts = common();
-    parts.putAll(Map.of("Id", subject.javaClass(), "strict", subject.isStrict ? "@Strict" : "",
+    parts.putAll(Map.of("Id", subject.javaClass(),
         "declarations", declarations, "mark", former(shape.operation(), mark),
         "fields", join(shape.fields(), ", ", field), "plainFields", join(shape.fields(), ", ", plain),
         "blanks", join(shape.fields(), ", ", VersionSources::blank)));
@@ -113,7 +111,7 @@ final class VersionSources {
             + ":\n    cents: int\n")
         + declare("Payment = Union[%s]\n", shape.payments(), ", ", VersionSources::name);
     Map<String, String> parts = common();
-    parts.putAll(Map.of("strict", subject.isStrict ? "True" : "False", "declarations", declarations,
+    parts.putAll(Map.of("declarations", declarations,
         "mark", former(shape.operation(), mark),
         "taskMark", former(shape.operation(), mark.formatted(subject.type() + "_%s")),
         "fields", join(shape.fields(), ", ", field), "attributes", join(shape.fields(), line, field),

@@ -33,7 +33,6 @@ class ActorsInClusterIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
   private static final String SECOND_STOCK = """
       @StateVersion(2)
-      @Strict
       public class StockActor extends Actor<StockActor.State> implements Stock {
         public record State(long reserved, long released) {}
 

@@ -47,7 +47,7 @@ class PythonActorsIT {
         public record State() {}
         protected State initial() { return new State(); }
         public Future<Void> carry(String to, long line) {
-          send(Notebook.class, to, book -> book.write(line));
+          send(Notebook.class, to, Notebook::write, line);
           return Future.succeededFuture();
         }
         public Future<Value> peek(String at) { return ask(Notebook.class, at, Notebook::read); }

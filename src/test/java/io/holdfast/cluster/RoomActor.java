@@ -2,14 +2,12 @@ package io.holdfast.cluster;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 
 /** {@link EntriesIT} fills it beyond the heap. */
-@Strict
 @StateVersion(1)
 public class RoomActor extends Actor<RoomActor.State> implements Room {
   public record State(long next) {}

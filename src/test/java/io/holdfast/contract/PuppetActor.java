@@ -8,7 +8,6 @@ import io.holdfast.actor.MethodRef;
 import io.holdfast.actor.PlannedRequest;
 import io.holdfast.actor.PlannedTask;
 import io.holdfast.actor.Refusals;
-import io.holdfast.actor.Strict;
 import io.holdfast.actor.TimeLimit;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -27,7 +26,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Does what its arguments say; see {@code clients/contract/actors/README.md}. Its twin is {@code puppets.py}. */
-@Strict
 abstract class PuppetActor extends Actor<PuppetActor.State> {
   private static final int LONGEST_NOTED_RESULT = 1_000;
 

@@ -87,7 +87,7 @@ public interface ParcelLocker {
     @Override
     public Future<Void> bill(String ledger) {
       String line = "locker/" + key() + " " + UUID.randomUUID() + "\n";
-      task(Cards.class, cards -> cards.charge(ledger, line)).<ParcelLocker>then(self -> self.charged());
+      task(Cards.class, Cards::charge, ledger, line).then(ParcelLocker::charged);
       return add(state().city(), 0, 1, 0);
     }
 

@@ -71,7 +71,7 @@ class BusyLedgerTest {
 
     @Override
     public Future<Void> pay(LedgerWait wait) {
-      send(Books.class, "ledger", ledger -> ledger.book(wait));
+      send(Books.class, "ledger", Books::book, wait);
       return Future.succeededFuture();
     }
 

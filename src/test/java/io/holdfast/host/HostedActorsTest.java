@@ -163,7 +163,7 @@ class HostedActorsTest {
   static final class LateCartActor extends CartActor {
     @Override
     public Future<Void> abandon() {
-      remind("add", Duration.ZERO, (Cart cart) -> cart.add("tea", 1));
+      remind("add", Duration.ZERO, Cart::add, "tea", 1);
       return Future.succeededFuture();
     }
   }

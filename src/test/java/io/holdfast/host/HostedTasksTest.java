@@ -97,8 +97,8 @@ class HostedTasksTest {
   @Test
   void tasksWaitForTheirCodeAndThenRunOnALoopOrAThread() {
     run(actor -> {
-      actor.bank(code -> code.charge("1")).named("pay").then(Buyer::charged);
-      actor.bank(code -> code.count("abc")).then(Buyer::got);
+      actor.bank(Bank::charge, "1").named("pay").then(Buyer::charged);
+      actor.bank(Bank::count, "abc").then(Buyer::got);
     });
     assertThat(problems()).anyMatch(text -> text.contains("no code for the tasks 'bank'"));
     assertThat(await(objects.describe("buyer/1")).get("tasks").toString()).contains("'call': 'bank.charge'",
@@ -116,7 +116,7 @@ class HostedTasksTest {
         .pauses(Duration.ofMillis(1), Duration.ofMillis(1)));
     until("the threads", () -> bell.getQueueLength() >= threads);
     until("the advice", () -> problems().stream().anyMatch(text -> text.contains("have not returned")));
-    run(actor -> actor.bank(code -> code.charge("1")).named("hangs").then(Buyer::done));
+    run(actor -> actor.bank(Bank::charge, "1").named("hangs").then(Buyer::done));
     assertThat(await(objects.describe("buyer/1")).get("tasks").toString()).contains("'running': False");
     bell.release();
     assertThat(notes(1)).containsExactly("done");
@@ -164,7 +164,7 @@ class HostedTasksTest {
   void noContinuationBringsADroppedActorBack() {
     deployBank();
     await(Future.all(IntStream.range(0, 200).mapToObj(key -> {
-      steps.add(actor -> actor.bank(code -> code.charge("1")).then(Buyer::charged));
+      steps.add(actor -> actor.bank(Bank::charge, "1").then(Buyer::charged));
       return objects.actor(Buyer.class, "" + key).run().compose(ran -> objects.call("buyer/" + key, "drop"));
     }).toList()));
     until("the ends", () -> host.actors().get(0).waiting() + host.actors().get(0).tasks().get(0).open() == 0);

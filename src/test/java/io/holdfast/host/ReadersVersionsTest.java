@@ -8,7 +8,6 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
-import io.holdfast.actor.Strict;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
@@ -64,7 +63,6 @@ class ReadersVersionsTest {
   @StateVersion(1)
   record WithTariff(long battery, String city, @Default("\"basic\"") String tariff) { }
 
-  @Strict
   static class InPercent extends Actor<InPercent.State> implements OldMeter {
     record State(long battery, String city) { }
 
@@ -111,7 +109,6 @@ class ReadersVersionsTest {
     }
   }
 
-  @Strict
   static class Reversible extends InTenths implements Downgrade<InTenths.State> {
     Reversible() {
       readings.downgradeWith((version, tenths) -> tenths / 10);
@@ -203,16 +200,6 @@ class ReadersVersionsTest {
   }
 
   @Test
-  void aProgramWithoutAMarkMayStillConvertTheStatesOfALenientClassItself() {
-    deploy(InTenths.class);
-    assertThat(await(objects.state("meter/old", Charge.class)).state().battery).isEqualTo(15);
-    assertThat(keys(objects.states("meter/", Charge.class).where("battery", 15))).containsExactly("old");
-    assertThat(await(objects.entries("meter/old", "readings", Integer.class, Long.class).collect(Collectors.toList())))
-        .extracting(each -> each.stored().version() == 1 ? 10 * each.value() : each.value()).containsExactly(150L);
-    assertThat(await(objects.state(objects.actor(NewMeter.class, "old"), Charge.class)).state().battery).isEqualTo(150);
-  }
-
-  @Test
   void anEntryReportsTheVersionOfItsValue() {
     deploy(Reversible.class);
     Map.of(OldMeter.class, List.of(1L, 15L), NewMeter.class, List.of(2L, 150L)).forEach((type, seen) -> {
@@ -226,7 +213,7 @@ class ReadersVersionsTest {
   }
 
   @Test
-  void aSumNeverMixesUnitsEvenForSuchAProgram() {
+  void aSumNeverMixesUnits() {
     deploy(InTenths.class);
     assertThat(await(objects.states("meter/", Charge.class).totals("battery")).sum("battery")).isEqualTo("1210");
   }

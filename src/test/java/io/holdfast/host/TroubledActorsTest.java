@@ -76,7 +76,7 @@ class TroubledActorsTest {
 
     @Override
     public Future<Void> noteLater(String name) {
-      send(Desk.class, key(), desk -> desk.note(name));
+      send(Desk.class, key(), Desk::note, name);
       return Future.succeededFuture();
     }
 
@@ -94,7 +94,7 @@ class TroubledActorsTest {
 
     @Override
     public Future<Void> remindOfBad() {
-      remind("bad", Duration.ZERO, (Desk desk) -> desk.note("bad"));
+      remind("bad", Duration.ZERO, Desk::note, "bad");
       return Future.succeededFuture();
     }
 

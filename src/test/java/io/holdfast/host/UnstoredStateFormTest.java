@@ -3,7 +3,6 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.Strict;
 import io.holdfast.kit.HostPerTest;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.StateForm;
@@ -58,7 +57,6 @@ class UnstoredStateFormTest extends HostPerTest {
     public long balance;
   }
 
-  @Strict
   @StateVersion(1)
   public static class Bank implements StateForm<Bank.State> {
     record State(Map<String, Account> byName, Map<String, Account> byNumber) {

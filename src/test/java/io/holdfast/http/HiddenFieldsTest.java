@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
-import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.SharedType;
 import io.holdfast.object.Failures;
@@ -76,8 +75,8 @@ class HiddenFieldsTest extends HttpHost {
     Future<Void> refuse();
   }
 
-  @SharedType("strict_hiding")
-  public interface StrictHiding {
+  @SharedType("crowd")
+  public interface Crowd {
     Future<List<PublicPerson>> people();
   }
 
@@ -86,7 +85,7 @@ class HiddenFieldsTest extends HttpHost {
 
     @Override
     protected LastLogin initial() {
-      return new LastLogin(Optional.empty());
+      return new LastLogin(Optional.of(login)); // a call could not set its hidden parts;
     }
 
     @Override
@@ -108,8 +107,7 @@ class HiddenFieldsTest extends HttpHost {
     }
   }
 
-  @Strict
-  public static class StrictHidingActor extends Actor<LastLogin> implements StrictHiding {
+  public static class CrowdActor extends Actor<LastLogin> implements Crowd {
     @Override
     protected LastLogin initial() {
       return new LastLogin(Optional.empty());
@@ -124,7 +122,7 @@ class HiddenFieldsTest extends HttpHost {
   @BeforeAll
   void deploy() {
     await(vertx().deployVerticle(Actors.of(HidingActor.class)));
-    await(vertx().deployVerticle(Actors.of(StrictHidingActor.class)));
+    await(vertx().deployVerticle(Actors.of(CrowdActor.class)));
   }
 
   @Test
@@ -135,11 +133,12 @@ class HiddenFieldsTest extends HttpHost {
   }
 
   @Test
-  void tagsShowMoreOnlyOfAClassThatIsNotStrict() {
-    for (String path : List.of("actors/strict_hiding/1/people?tagged=true", "objects/strict_hiding%2F1/people")) {
+  void tagsShowNoMore() {
+    for (String path : List.of("actors/crowd/1/people?tagged=true", "objects/crowd%2F1/people")) {
       assertThat(program().post("/api/" + path, "")).hasToString("200 {\"result\":[{\"name\":\"ann\"}]}");
     }
-    assertThat(program().post(PROFILE + "all?tagged=true", "").toString()).contains("\"password\"");
+    assertThat(program().post(PROFILE + "all?tagged=true", "").toString()).startsWith("200 ")
+        .doesNotContain("\"password\"", SECRET);
   }
 
   @Test

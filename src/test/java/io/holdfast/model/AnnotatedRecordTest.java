@@ -26,7 +26,6 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.binding.RecordForm;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -229,7 +228,7 @@ class AnnotatedRecordTest {
         .contains("'a'").doesNotContain("123");
     assertThat(JavaValues.toValue(Set.of(new Card("a", "123")))).asString().doesNotContain("123");
     Cards keyed = new Cards(Set.of(), Map.of(new Card("a", "123"), 1));
-    assertThatThrownBy(() -> RecordForm.checked(Strictness.ALWAYS, () -> JavaValues.toValue(keyed)))
+    assertThatThrownBy(() -> RecordForm.checked(() -> JavaValues.toValue(keyed)))
         .hasMessageContaining("leave a part of it out").hasMessageNotContaining("123");
   }
 
@@ -241,9 +240,9 @@ class AnnotatedRecordTest {
 
   @Test
   void whatCannotWorkIsRefusedAtDeployment() {
-    assertThatThrownBy(() -> StateModel.ofActor(Swapped.class, Swapped.class, Strictness.ALWAYS))
+    assertThatThrownBy(() -> StateModel.ofActor(Swapped.class, Swapped.class))
         .hasMessageContaining("swap the names");
-    assertThatThrownBy(() -> StateModel.ofActor(Range.class, Range.class, Strictness.ALWAYS))
+    assertThatThrownBy(() -> StateModel.ofActor(Range.class, Range.class))
         .hasMessageContaining("has a @JsonValue");
   }
 

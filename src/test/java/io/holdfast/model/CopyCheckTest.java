@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.binding.checks.CopyCheck;
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -236,7 +235,7 @@ class CopyCheckTest {
 
   /** As after a call that has set this state, where none was stored. */
   private static Written store(Record state) {
-    StateModel form = StateModel.ofActor(state.getClass(), state.getClass(), Strictness.ALWAYS);
+    StateModel form = StateModel.ofActor(state.getClass(), state.getClass());
     return form.requireStorable(form.write(() -> state, StateModel.ofActor(Any.class, Any.class)
         .write(() -> new Any("earlier"))));
   }
@@ -261,7 +260,7 @@ class CopyCheckTest {
 
   @Test
   void aConstantThatIsOnlyReadIsNoChange() {
-    StateModel form = StateModel.ofActor(OfBean.class, OfBean.class, Strictness.ALWAYS);
+    StateModel form = StateModel.ofActor(OfBean.class, OfBean.class);
     OfBean state = bean(bean -> bean.hits.set(5));
     Written read = form.write(() -> state, form.write(() -> state));
     state.bean().hits.set(6);
@@ -270,7 +269,7 @@ class CopyCheckTest {
 
   @Test
   void aSecretThatAReleasedVersionStoredHoldsUpNoChangeAndStays() {
-    StateModel form = StateModel.ofActor(Card.class, Card.class, Strictness.ALWAYS);
+    StateModel form = StateModel.ofActor(Card.class, Card.class);
     Written opened = form.write(() -> new Card("a", "123"));
     Written renamed = form.requireStorable(form.write(() -> new Card("b", "123"), opened));
     assertThat(renamed.parts()).isEqualTo(DictValue.of("name", "b", "cvv", "123"));

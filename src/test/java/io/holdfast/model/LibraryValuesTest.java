@@ -10,7 +10,6 @@ import io.holdfast.kit.Closing;
 import io.holdfast.model.binding.EntryModel;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -191,7 +190,7 @@ class LibraryValuesTest {
         .withEqualsForType(Buffer::equals, Buffer.class).isEqualTo(object);
     EntryModel entries = EntryModel.of(object.getClass());
     Value stored = entries.toValue(object);
-    assertThat(entries.toValue(entries.toJava(stored, new ReadPolicy(ReadFor.STORAGE, Strictness.ALWAYS, List::of))))
+    assertThat(entries.toValue(entries.toJava(stored, new ReadPolicy(ReadFor.STORAGE, List::of))))
         .isEqualTo(stored);
   }
 

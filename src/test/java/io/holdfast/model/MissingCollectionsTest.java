@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.holdfast.actor.Strict;
 import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.EntryModel;
@@ -16,7 +15,6 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.SchemaComparison;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
@@ -54,7 +52,6 @@ class MissingCollectionsTest {
     Future<Void> teams(List<Team> first);
   }
 
-  @Strict
   interface Unmarked {
     record Team(String name, List<String> memberIds) { }
 
@@ -106,8 +103,7 @@ class MissingCollectionsTest {
     OperationModel operation = TypeModel.of(type).operation(name);
     Value given = ParameterNames.attach(Value.list(ARGUMENTS.get(name)), hasWaited ? List.of("first") : List.of());
     return ValueJson.toText(JavaValues.toValue(operation.bind(operation.versions().arguments(Arguments.of(given),
-        hasWaited, Strictness.of(type, type, warnings),
-        Stream.of(versions).map(MissingCollectionsTest::schemaOf).toList()))));
+        hasWaited, warnings, Stream.of(versions).map(MissingCollectionsTest::schemaOf).toList()))));
   }
 
   @ParameterizedTest
@@ -145,15 +141,15 @@ class MissingCollectionsTest {
     assertThat(call("list", false, Marked.class)).isEqualTo("[\"red\",[]]");
     assertThat(warnings.list()).isEmpty();
     call("set", false, Unmarked.class, Marked.class);
-    assertThat(warnings.list()).singleElement().asString().contains("'people'").doesNotContain("@Strict");
+    assertThat(warnings.list()).singleElement().asString().contains("'people'");
   }
 
   @Test
   void storedValuesAndResultsStillOpenWithoutARequiredOne() {
     Class<Required.Team> type = Required.Team.class;
     List<Object> read = new ArrayList<>();
-    StateModel.ofActor(type, type, Strictness.ALWAYS).read(1, TEAM, SortedParts.NONE, List.of(), null, read::add);
-    read.add(EntryModel.of(type).toJava(TEAM, new ReadPolicy(ReadFor.STORAGE, Strictness.ALWAYS, List::of)));
+    StateModel.ofActor(type, type).read(1, TEAM, SortedParts.NONE, List.of(), null, read::add);
+    read.add(EntryModel.of(type).toJava(TEAM, new ReadPolicy(ReadFor.STORAGE, List::of)));
     read.add(TypedReads.WITHOUT_CLASS.state(1, TEAM, type));
     read.add(TypeModel.of(Required.class).operation("teams").resultObject(TEAM));
     assertThat(read).hasSize(4).containsOnly(new Required.Team("red", List.of()));

@@ -9,19 +9,16 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.binding.UpgradeParts;
-import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Type;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +43,7 @@ class ReadPolicyTest {
   }
 
   private static ReadPolicy readerAmong(Class<?>... versions) {
-    return new ReadPolicy(ReadFor.STORAGE, Strictness.ALWAYS,
+    return new ReadPolicy(ReadFor.STORAGE,
         () -> Stream.of(versions).map(JavaSchemas::of).toList());
   }
 
@@ -114,19 +111,6 @@ class ReadPolicyTest {
   }
 
   @Test
-  void theNamesOfASendersOwnInterfaceDoNotSwapItsArguments() {
-    interface Mover {
-      Future<Void> move(String name, String key);
-    }
-    TypeModel type = TypeModel.of(Mover.class);
-    ClassSchema own = new CallSchemas().ofActor(type, StateModel.ofActor(Seat.class, Seat.class), Map.of(), List.of());
-    Arguments sent = Arguments.of(ParameterNames.attach(Value.from(List.of("a", "b")), List.of("key", "name")));
-    OperationModel move = type.operation("move");
-    assertThat(move.bind(move.versions().arguments(sent, true, Strictness.of(Mover.class), List.of(own))))
-        .containsExactly("a", "b");
-  }
-
-  @Test
   void aSortedMapStaysSortedWhenItsValuesGetDefaults() {
     record Before(Map<String, Seat> byName) { }
     record After(List<String> notes, Map<String, WideSeat> byName) { }
@@ -140,7 +124,7 @@ class ReadPolicyTest {
   @Test
   void anUpgradeMayKeepAMapThatItWasGiven() {
     record Counts(Object byName) { }
-    StateModel form = StateModel.ofActor(Counts.class, Counts.class, Strictness.ALWAYS);
+    StateModel form = StateModel.ofActor(Counts.class, Counts.class);
     Counts kept = UpgradeParts.apply(DictValue.of("green_tea", 1), readerAmong(), Counts::new);
     assertThat(((Map<?, ?>) kept.byName()).get("greenTea")).isNull();
     assertThat(form.requireStorable(form.write(() -> kept, form.write(() -> new Counts(null)))).parts())

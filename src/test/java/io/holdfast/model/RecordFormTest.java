@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.util.StdConverter;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.AnnotatedRecordTest.Card;
 import io.holdfast.model.AnnotatedRecordTest.Cards;
 import io.holdfast.model.AnnotatedRecordTest.Forms;
@@ -37,10 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Annotations lose nothing that is stored, and show nothing that they hide to others. */
 class RecordFormTest {
-  @Strict
-  static class StrictClass {
-  }
-
   record Term(@JsonSerialize(converter = InSeconds.class) @JsonDeserialize(converter = InMillis.class) Long millis) {
   }
 
@@ -122,8 +117,8 @@ class RecordFormTest {
     return (DictValue) ValueJson.fromText(text.replace('\'', '"'));
   }
 
-  private static DictValue store(Class<?> owner, Record before, Record after) {
-    StateModel model = StateModel.ofActor(owner, after.getClass());
+  private static DictValue store(Record before, Record after) {
+    StateModel model = StateModel.ofActor(Object.class, after.getClass());
     return model.requireStorable(model.write(() -> after, model.write(() -> before))).parts();
   }
 
@@ -140,49 +135,45 @@ class RecordFormTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void aStateIsStoredWholeOrRefusedIfItsClassIsStrict(List<Record> change) {
+  void anEditIsStoredWholeAndACallIsRefused(List<Record> change) {
     Record after = change.get(1);
-    assertThat(StateModel.toJava(store(Object.class, change.get(0), after), after.getClass())).isEqualTo(after);
     assertThat(StateModel.toJava(StateModel.toValue(after), after.getClass())).isEqualTo(after);
-    assertThatThrownBy(() -> store(StrictClass.class, change.get(0), after))
+    assertThatThrownBy(() -> store(change.get(0), after))
         .hasMessageFindingMatch("cannot be kept|swap the names|Conflicting|Multiple");
   }
 
   @Test
-  void aStrictClassKeepsAHiddenComponentThatWasStored() {
-    assertThat(store(StrictClass.class, new Card("a", "1"), new Card("b", "1")))
+  void aClassKeepsAHiddenComponentThatWasStored() {
+    assertThat(store(new Card("a", "1"), new Card("b", "1")))
         .isEqualTo(json("{'name':'b','cvv':'1'}"));
   }
 
   @Test
   void aHiddenComponentLeavesTheOtherNamesAndOnlyAStateHasIt() {
-    DictValue stored = store(Object.class, new Purchase(0, "x"), new Purchase(1, "x"));
+    DictValue stored = store(new Purchase(0, "x"), new Purchase(1, "x"));
     assertThat(stored).isEqualTo(json("{'orderId':1,'code':'x'}"));
     assertThat(JavaValues.toJava(stored, Purchase.class)).isEqualTo(new Purchase(1, null));
   }
 
   @Test
   void aHiddenComponentStaysBesideOneThatCannotBeStored() {
-    for (Class<?> owner : List.of(Object.class, StrictClass.class)) {
-      assertThat(store(owner, new Session(0, "h", null), new Session(1, "h", null)))
-          .isEqualTo(json("{'logins':1,'hash':'h'}"));
-    }
-    assertThat(store(Object.class, new Loaded(0, "h", null), new Loaded(1, "h", null)).get("hash"))
-        .isEqualTo(Value.of("h"));
+    assertThat(store(new Session(0, "h", null), new Session(1, "h", null))).isEqualTo(json("{'logins':1,'hash':'h'}"));
+    assertThatThrownBy(() -> store(new Loaded(0, "h", null), new Loaded(1, "h", null)))
+        .hasMessageContaining("Loaded.load is transient or ignored");
   }
 
   @Test
   void aHiddenComponentWithoutEqualsIsStored() {
     Seeded changed = new Seeded(null);
     changed.random().setProvider("own");
-    assertThat(StateModel.toJava(store(Object.class, new Seeded(null), changed), Seeded.class).random().getProvider())
+    assertThat(StateModel.toJava(store(new Seeded(null), changed), Seeded.class).random().getProvider())
         .isEqualTo("own");
   }
 
   @Test
-  void aStrictClassIsRefusedRatherThanRoundingAStoredTime() {
+  void aCallIsRefusedRatherThanRoundingAStoredTime() {
     Timed precise = new Timed(Instant.ofEpochMilli(1));
-    assertThatThrownBy(() -> store(StrictClass.class, new Mixed(null, precise, null),
+    assertThatThrownBy(() -> store(new Mixed(null, precise, null),
         new Mixed(null, precise, new Lease(1L)))).hasMessageContaining("Timed.at");
   }
 

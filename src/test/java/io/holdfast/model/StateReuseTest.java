@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.holdfast.actor.Strict;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.FactObject;
@@ -58,7 +57,6 @@ class StateReuseTest {
   record Shop(double rate, Line last, List<Line> lines, Deque<Event> events, List<Order> orders,
       Map<String, Line> bySku, Map<Long, List<Line>> byDay) { }
 
-  @Strict
   static final class Careful {
   }
 
@@ -81,7 +79,8 @@ class StateReuseTest {
       String plain = ValueJson.toText(StateModel.toValue(left));
       Written after = form.write(() -> left, before);
       assertThat(ValueJson.toText(after.parts())).isEqualTo(plain);
-      assertThat(after.hasSameParts(before)).isEqualTo(plain.equals(ValueJson.toText(before.parts())));
+      assertThat(after.isSameAs(before))
+          .isEqualTo(plain.equals(ValueJson.toText(before.parts())) && after.sorted().equals(before.sorted()));
       last = after.isSameAs(before) ? after : form.requireStorable(after);
       return !after.isSameAs(before);
     }

@@ -15,7 +15,6 @@ import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -23,6 +22,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Values that a version without a remembered schema has written, read by a class that is not strict. */
+/** Values that a version without a remembered schema has written. */
 class UnknownPastTest {
   private static final String REMOVED = "{\"name\": \"ann\", \"mail\": null, \"logins\": 3}";
   private static final String REPLACED = "{\"name\": \"ann\", \"logins\": 3}";
@@ -66,7 +66,6 @@ class UnknownPastTest {
   }
 
   private final Warnings warnings = new Warnings();
-  private final Strictness lenient = Strictness.of(Mailer.class, Mailer.class, warnings);
 
   private static ClassSchema schemaOf(Class<?> state) {
     return new CallSchemas().ofActor(TypeModel.of(Mailer.class), StateModel.ofActor(state, state), Map.of(), List.of());
@@ -88,24 +87,27 @@ class UnknownPastTest {
   void aRecordInABeanOrUnderAnAliasMayHaveLostAComponent(String form) {
     for (String contact : List.of(REMOVED, REPLACED)) {
       DictValue stored = json(form, contact);
-      StateModel model = StateModel.ofActor(Shelf.class, Shelf.class, lenient);
+      StateModel model = StateModel.ofActor(Shelf.class, Shelf.class, warnings);
       List<Object> read = new ArrayList<>();
       model.read(1, stored, SortedParts.NONE, List.of(schemaOf(Shelf.class)), null, read::add);
       model.read(1, stored, null, read::add);
-      read.add(EntryModel.of(Shelf.class).toJava(stored, new ReadPolicy(ReadFor.STORAGE, lenient, List::of)));
+      read.add(EntryModel.of(Shelf.class).toJava(stored,
+          ReadPolicy.of(ReadFor.STORAGE, warnings, List.of(), ClassSchema::state)));
       assertThat(read).hasSize(3).allSatisfy(shelf ->
           assertThat(ValueJson.toText(JavaValues.toValue(shelf))).contains("{\"name\":\"ann\",\"mail\":null}"));
-      assertThatThrownBy(() -> StateModel.ofActor(Shelf.class, Shelf.class, Strictness.ALWAYS)
-          .read(1, stored, null, read::add)).hasMessageContaining("'logins'");
+      assertThatThrownBy(() -> ReadPolicy.strictly(() -> {
+        model.read(1, stored, null, read::add);
+        return read;
+      })).as("as an edit").hasMessageContaining("'logins'");
     }
     assertThat(warnings.list()).anyMatch(each -> each.contains("'logins'"));
   }
 
   @Test
   void theComponentIsNotDroppedOutsideABeanOrIfAKnownVersionHasIt() {
-    assertThatThrownBy(() -> StateModel.ofActor(Outer.class, Outer.class, lenient)
+    assertThatThrownBy(() -> StateModel.ofActor(Outer.class, Outer.class, warnings)
         .read(1, json("{\"contact\": %s}", REMOVED), null, state -> { })).hasMessageContaining("'logins'");
-    assertThatThrownBy(() -> StateModel.ofActor(Shelf.class, Shelf.class, lenient).read(1,
+    assertThatThrownBy(() -> StateModel.ofActor(Shelf.class, Shelf.class, warnings).read(1,
         json("{\"book\": {\"one\": %s}}", REMOVED), SortedParts.NONE, List.of(schemaOf(EarlierShelf.class)), null,
         state -> { })).hasMessageContaining("'logins'");
   }
@@ -116,32 +118,53 @@ class UnknownPastTest {
       annotated | %s
       in_bean   | {"one": %s}
       """)
-  void aCallThatWaitsWithoutTheNamesOfItsParametersRuns(String name, String form) {
+  void aWaitingCallThatWouldLoseAComponentIsDeclined(String name, String form) {
     OperationModel operation = TypeModel.ofTasks(Mailer.class).operation(name);
     List<ClassSchema> known = List.of(schemaOf(Contact.class));
     for (String contact : List.of(REMOVED, REPLACED)) {
-      Object[] read = operation.bind(operation.versions()
-          .arguments(Arguments.positional(json(form, contact)), true, lenient, known));
-      assertThat(ValueJson.toText(JavaValues.toValue(read[0]))).contains("{\"name\":\"ann\",\"mail\":null}");
+      assertThatThrownBy(() -> operation.versions().arguments(Arguments.positional(json(form, contact)), true, warnings,
+          known)).hasMessageContainingAll("'logins'", "run the version of the class that has written it");
     }
     Arguments named = Arguments.of(ParameterNames.attach(Value.list(json(form, REPLACED)), List.of("contact")));
-    assertThatThrownBy(() -> operation.versions().arguments(named, true, lenient, known))
+    assertThatThrownBy(() -> operation.versions().arguments(named, true, warnings, known))
         .hasMessageContaining("@Formerly");
   }
 
   @Test
-  void aClientMayAskForAFieldThatNoKnownVersionHasHad() {
+  void aStateThatLacksAComponentOpensUnlessOnlyStrictClassesCanHaveStoredIt() {
+    record Named(String name) { }
+
+    DictValue stored = DictValue.of("name", "ann");
+    ClassSchema running = schemaOf(Contact.class);
+    Map<Value, Value> document = new HashMap<>(schemaOf(Named.class).toValue().entries());
+    document.put(Value.of("strict"), Value.of(false));
+    ClassSchema ofLenient = ClassSchema.parse(new DictValue(document));
+    StateModel model = StateModel.ofActor(Contact.class, Contact.class, warnings);
+    List<Object> read = new ArrayList<>();
+    model.read(1, stored, SortedParts.NONE, List.of(running), null, read::add);
+    model.read(1, stored, SortedParts.NONE, List.of(ofLenient, running), null, read::add);
+    read.add(new TypedReads(running, List.of(ofLenient, running)).state(1, stored, Contact.class));
+    assertThat(read).containsExactly(ANN, ANN, ANN);
+    assertThat(warnings.list()).singleElement().asString().contains("lacks the component 'mail'");
+    List<ClassSchema> strict = List.of(schemaOf(Named.class), running);
+    assertThatThrownBy(() -> model.read(1, stored, SortedParts.NONE, strict, null, read::add))
+        .hasMessageContaining("lacks the component 'mail'");
+    assertThatThrownBy(() -> new TypedReads(running, strict).state(1, stored, Contact.class))
+        .hasMessageContaining("lacks the component 'mail'");
+  }
+
+  @Test
+  void aClientGetsNoNullForAFieldThatNoKnownVersionHasHad() {
     record Change(String key, Contact state) { }
 
     DictValue state = json("%s", REPLACED);
     Value item = DictValue.of("actor", "user/1", "key", "1", "number", 1, "version", 1, "state", state);
     ClassSchema running = schemaOf(Earlier.class);
-    assertThat(TypeModel.of(SharedQueue.class, Change.class).operation("get").resultObject(item))
-        .isEqualTo(new Change("1", ANN));
-    assertThat(List.of(ActorState.of(JavaValues.toJava(item, StoredState.class), Contact.class).state(),
-        TypedReads.WITHOUT_CLASS.entry("friends", 1, state, Contact.class),
-        new TypedReads(running, List.of(running)).state(1, state, Contact.class))).containsOnly(ANN);
-    assertThatThrownBy(() -> new TypedReads(running, List.of(schemaOf(Contact.class), running))
-        .state(1, state, Contact.class)).hasMessageContaining("@Formerly");
+    assertThat(List.<Runnable>of(
+        () -> TypeModel.of(SharedQueue.class, Change.class).operation("get").resultObject(item),
+        () -> ActorState.of(JavaValues.toJava(item, StoredState.class), Contact.class).state(),
+        () -> TypedReads.WITHOUT_CLASS.entry("friends", 1, state, Contact.class),
+        () -> new TypedReads(running, List.of(running)).state(1, state, Contact.class)))
+        .allSatisfy(read -> assertThatThrownBy(read::run).hasMessageContaining("@Formerly"));
   }
 }

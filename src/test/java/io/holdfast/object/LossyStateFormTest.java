@@ -2,7 +2,6 @@ package io.holdfast.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.Strict;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** The state of a strict plain class must come back the same, and its {@code restore()} may see to that. */
 class LossyStateFormTest {
   /** Takes the set that it is given, which has no comparator. */
-  @Strict
   @StateVersion(1)
   public static class Ranking implements StateForm<Ranking.State> {
     record State(SortedSet<String> names) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.Refusals;
-import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskContext;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Internal;
@@ -46,7 +45,6 @@ final class Recipes {
     Future<Long> quote(String supplier);
   }
 
-  @Strict
   @StateVersion(1)
   public static class TenderActor extends Actor<TenderActor.State> implements Tender {
     public record State(boolean opened, Set<String> waiting, Map<String, Long> prices) {}
@@ -126,7 +124,6 @@ final class Recipes {
     }
   }
 
-  @Strict
   @StateVersion(1)
   public static class ChatActor extends Actor<Chat.Reply> implements Chat {
     @Override protected Reply initial() {
@@ -171,7 +168,6 @@ final class Recipes {
     @Internal Future<Status> end(Status status);
   }
 
-  @Strict
   @StateVersion(1)
   public static class ExpenseActor extends Actor<ExpenseActor.State> implements Expense {
     public record State(Status status) {}
@@ -222,7 +218,6 @@ final class Recipes {
     @Internal Future<Void> settle(boolean claimed);
   }
 
-  @Strict
   @StateVersion(1)
   public static class AddressActor extends Actor<AddressActor.State> implements Address {
     public record State(String owner) {}
@@ -247,7 +242,6 @@ final class Recipes {
     }
   }
 
-  @Strict
   @StateVersion(1)
   public static class UserActor extends Actor<User.State> implements User {
     @Override protected State initial() {
@@ -289,7 +283,6 @@ final class Recipes {
     @Internal Future<Void> refund(HoldfastException error, long cents);
   }
 
-  @Strict
   @Refusals
   @StateVersion(1)
   public static class AccountActor extends Actor<Account.State> implements Account {
@@ -333,7 +326,6 @@ final class Recipes {
     Future<Void> pay(String plan, String invoice, Payment payment);
   }
 
-  @Strict
   @StateVersion(1)
   public static class SubscriptionActor extends Actor<Subscription.State> implements Subscription {
     private final Entries<String, Payment> payments = entries("payments", String.class, Payment.class);

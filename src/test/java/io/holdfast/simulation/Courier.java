@@ -31,7 +31,7 @@ public interface Courier {
       if (hops == 0) {
         send(new ObjectCall(ledger, "add", Value.list(Value.of(id))));
       } else {
-        send(Courier.class, String.valueOf(hops - 1), next -> next.bring(ledger, id, hops - 1));
+        send(Courier.class, String.valueOf(hops - 1), Courier::bring, ledger, id, hops - 1);
       }
       return Future.succeededFuture(true);
     }

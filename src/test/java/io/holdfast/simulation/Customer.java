@@ -6,7 +6,6 @@ import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.Index;
 import io.holdfast.actor.RetryAfter;
-import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.actor.UnchangedFields;
 import io.holdfast.error.HoldfastException;
@@ -164,7 +163,6 @@ public interface Customer {
   }
 
   /** Version 1. */
-  @Strict
   @Index("amount")
   @Index({"note", "bookings"})
   @Index({"tags", "bookings"})
@@ -323,7 +321,6 @@ public interface Customer {
   }
 
   /** Version 2. */
-  @Strict
   @StateVersion(2)
   @UnchangedFields({"note", "bookings", "tags"})
   final class InCents extends InEuros implements Downgrade<Sum> {

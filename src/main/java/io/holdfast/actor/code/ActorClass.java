@@ -6,7 +6,6 @@ import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.value.Value;
@@ -40,11 +39,6 @@ public interface ActorClass {
   /** The document with the parameters of its methods, if it has no {@link #schema}. The cluster does not store it. */
   default Optional<Value> methodSchema() {
     return Optional.empty();
-  }
-
-  /** For the values that this JVM reads for it. Workers decide for themselves. */
-  default Strictness strictness() {
-    return Strictness.ALWAYS;
   }
 
   /** Returns the code for one actor, which lasts while that is loaded. */

@@ -335,7 +335,7 @@ public final class EntryEffects {
   private Object read(EntryDraft draft, byte[] key, byte[] stored) {
     try {
       return draft.form.read(EntryBytes.versionOf(stored), EntryBytes.valueOf(stored), version,
-          home.actorClass().strictness(), home.knownSchemas());
+          home.actorClass().warnings(), home.knownSchemas());
     } catch (RuntimeException | Error unfit) { // of the class, too
       throw new Unavailable(home.actorClass() + " cannot take " + entry(draft, key) + ": " + unfit.getMessage()
           + "; run the class that has stored it, or raise @StateVersion and convert it with upgradeWith(). It is "

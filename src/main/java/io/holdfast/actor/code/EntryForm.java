@@ -8,7 +8,7 @@ import io.holdfast.model.binding.UpgradeParts;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Objects;
@@ -59,16 +59,15 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
    * @param version that of the class
    * @param known the schemas that the type has had
    */
-  public Object read(long its, Value stored, long version, Strictness strictness, List<ClassSchema> known) {
-    ReadPolicy reader = new ReadPolicy(ReadFor.STORAGE, strictness,
-        ReadPolicy.among(known, each -> each.entries().get(name)));
+  public Object read(long its, Value stored, long version, Warnings warnings, List<ClassSchema> known) {
+    ReadPolicy reader = ReadPolicy.of(ReadFor.STORAGE, warnings, known, each -> each.entries().get(name));
     if (its > version) {
       throw new IllegalStateException("it has version " + its + ", so this class is too old");
     } else if (its < version && upgrade != null) {
       return Objects.requireNonNull(UpgradeParts.apply(stored, reader, value -> upgrade.apply(its, value)),
           "the function of upgradeWith() has returned null");
     } else if (its < version && ClassSchema.anyUpgrades(known, name, its, version)) { // it may have become needless
-      strictness.advise("Entries '" + name + "' of version " + its + " were read as they are stored, because the class "
+      warnings.advise("Entries '" + name + "' of version " + its + " were read as they are stored, because the class "
           + "no longer has their upgrade. If they need it, put it back, and run 'holdfast migrate'.");
     }
     return values.toJava(stored, reader);

@@ -15,7 +15,6 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
-import io.holdfast.schema.ClassSchema;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -69,11 +68,10 @@ final class ClusterConverter implements BatchConverter {
         });
   }
 
-  /** Readers of a class that is not strict go on without a worker, so they do not wait for one. */
   private Future<List<ConvertedValue>> here(ValueBatch batch, long deadlineMs) {
     ActorClass code = classes.find(batch.type());
     return code == null ? Future.succeededFuture() : code.convert(batch, classes, router, clock,
-        code.schema().filter(ClassSchema::isStrict).isPresent(), deadlineMs);
+        code.schema().isPresent(), deadlineMs);
   }
 
   /** The values go to the first host that takes an empty batch, so one that is silent delays nothing. */

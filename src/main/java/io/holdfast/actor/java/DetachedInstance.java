@@ -5,7 +5,6 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.OperationScope;
-import io.holdfast.schema.Strictness;
 import java.util.function.LongSupplier;
 
 /** An instance that only converts values. It belongs to no actor, but knows a key and the time. For one thread. */
@@ -43,22 +42,12 @@ final class DetachedInstance implements ActorScope {
   }
 
   @Override
-  public Strictness strictness() {
-    return type.strictness();
-  }
-
-  @Override
   public ActorSite home() {
     throw outsideOperation();
   }
 
   @Override
   public OperationScope operationOf(Object instance) {
-    throw outsideOperation();
-  }
-
-  @Override
-  public void requireCancelIsMeant() {
     throw outsideOperation();
   }
 

@@ -133,7 +133,7 @@ final class Downgrader {
   static Trip<Value> tripOfEntry(long version, EntryForm entries, StateModel form, List<ClassSchema> known,
       Object value) {
     Value stored = entries.downgraded(version, value);
-    return new Trip<>(stored, stored, entries.read(version, stored, form.version(), form.strictness(), known));
+    return new Trip<>(stored, stored, entries.read(version, stored, form.version(), form.warnings(), known));
   }
 
   private <T> T convert(String what, Object value, Function<Object, Trip<T>> trip, Function<Object, Value> write) {

@@ -19,7 +19,7 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.ClassSchema;
-import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.IntValue;
@@ -85,7 +85,7 @@ public final class DryReader implements NewCode {
       case "state" -> trials(one).ofState(new StateSet(one.version(), (DictValue) one.value()), SortedParts.NONE);
       case "entry" -> trials(one).ofEntry(one.name(), one.version(), one.value());
       case "task" -> Trial.of(Trials.objectionsTo(() ->
-          readTask(one.type(), one.name(), argumentsOf(one), ActorNames.type(one.actor()))));
+          readTask(one.type(), one.name(), argumentsOf(one))));
       default -> Trial.of(Trials.objectionsTo(() -> readCall(one.type(), one.name(), argumentsOf(one))));
     };
   }
@@ -109,14 +109,13 @@ public final class DryReader implements NewCode {
   private void readCall(String type, String operation, Value args) {
     JavaActorClass code = classes.get(type);
     OperationModel found = find(code.type().model(), "operation", operation);
-    found.checkForActor(arguments(code.type().model(), found, args, code.strictness()), UNKNOWN);
+    found.checkForActor(arguments(code.type().model(), found, args, code.warnings()), UNKNOWN);
   }
 
-  /** @param sender the type of the actor that has made the task */
-  private void readTask(String name, String method, Value args, String sender) {
+  private void readTask(String name, String method, Value args) {
     TaskClass code = tasks.get(name);
     OperationModel found = find(code.model, "task", method);
-    found.check(arguments(code.model, found, args, code.strictnessFor(classes.get(sender))));
+    found.check(arguments(code.model, found, args, code.warnings));
   }
 
   private OperationModel find(TypeModel model, String what, String operation) {
@@ -128,7 +127,7 @@ public final class DryReader implements NewCode {
     }
   }
 
-  private Arguments arguments(TypeModel model, OperationModel operation, Value args, Strictness strictness) {
-    return operation.versions().arguments(Arguments.of(args), true, strictness, known.of(model.name()));
+  private Arguments arguments(TypeModel model, OperationModel operation, Value args, Warnings warnings) {
+    return operation.versions().arguments(Arguments.of(args), true, warnings, known.of(model.name()));
   }
 }

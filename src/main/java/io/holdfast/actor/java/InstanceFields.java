@@ -5,7 +5,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.object.Failures;
-import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Warnings;
 import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -29,7 +29,7 @@ final class InstanceFields {
       of(type).filter(InstanceFields::isWatched).toList(), of(type).filter(InstanceFields::mayBeLazy).toList()));
 
   private final Supplier<Actor<?>> factory;
-  private final Strictness strictness;
+  private final Warnings warnings;
   private Actor<?> actor; // of the operation that runs
   private List<Field> watched;
   private List<Seen> before = List.of();
@@ -44,8 +44,8 @@ final class InstanceFields {
     }
   }
 
-  InstanceFields(Actor<?> made, Supplier<Actor<?>> factory, Strictness strictness) {
-    this.strictness = strictness;
+  InstanceFields(Actor<?> made, Supplier<Actor<?>> factory, Warnings warnings) {
+    this.warnings = warnings;
     this.factory = factory;
     watched = OF_CLASS.get(made.getClass()).fields();
   }
@@ -93,7 +93,7 @@ final class InstanceFields {
    * Call this when the operation has succeeded.
    *
    * @param reads whether it is marked so
-   * @throws Failed if the class is strict, and all that the operation did was a change that unloading would lose
+   * @throws Failed if all that the operation did was a change that unloading would lose
    */
   void checkUnchanged(boolean reads, boolean hasFacts, Object result) {
     if (before.isEmpty()) {
@@ -117,7 +117,7 @@ final class InstanceFields {
       }
     }
     // What changes while a client is made on first use belongs to that, as a flag or the time of its next refresh does.
-    if (strictness.isStrict() && purpose != null && !reads && !hasFacts && countUnset() >= unsetBefore) {
+    if (purpose != null && !reads && !hasFacts && countUnset() >= unsetBefore) {
       throw new Failed("TypeError", "the operation has changed the field " + name(purpose) + ", which is lost "
           + "when the actor is unloaded, so it had no effect; keep that in the state, or mark a cache transient");
     }
@@ -147,8 +147,8 @@ final class InstanceFields {
   /** A program with a cache is right, and nothing tells a cache from a slip for sure. So this only warns. */
   private void takeForCache(Field field) {
     forget(field);
-    strictness.warn("An operation has changed the field " + name(field) + ", which is lost when the actor is unloaded. "
-        + "Keep that in the state, or mark the field transient if it is a cache");
+    warnings.add("An operation has changed the field " + name(field) + ", which is lost when the actor is unloaded. "
+        + "Keep that in the state, or mark the field transient if it is a cache.");
   }
 
   private void forget(Field field) {

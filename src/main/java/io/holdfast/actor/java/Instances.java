@@ -6,7 +6,6 @@ import io.holdfast.actor.Entries;
 import io.holdfast.actor.EntryRange;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.model.SharedType;
-import io.holdfast.schema.Strictness;
 import io.holdfast.system.PerClass;
 import java.lang.reflect.Field;
 import java.util.Arrays;
@@ -20,9 +19,7 @@ import java.util.stream.Stream;
  * but its {@code this} by which it could be told from the operation that runs by then.
  *
  * <p>The instance is a shallow copy of the one before: that is cheap, and fields such as caches stay. But an object in
- * a field may refer back to the earlier instance, as a lambda does. Then the factory makes the next one. A class that
- * is not {@code Strict} keeps such an instance, with its caches, until an operation has waited for a Future: a correct
- * operation leaves a callback with effects behind only if it gives up waiting for it.
+ * a field may refer back to the earlier instance, as a lambda does. Then the factory makes the next one.
  */
 final class Instances {
   /** The fields in which objects of a class may have other objects. Null if they cannot be read. */
@@ -43,8 +40,6 @@ final class Instances {
   private volatile boolean hasHiddenReference; // to the one that the factory has made: a copy has called that
   private InstanceFields fields;
   private LateAssignments late;
-  private boolean hasWaited; // the latest operation
-  private boolean isShared; // an earlier operation has run in the latest instance
 
   private static Stream<Field> fieldsOf(Class<?> type) {
     return InstanceFields.of(type).filter(field -> !field.getType().isPrimitive());
@@ -52,19 +47,13 @@ final class Instances {
 
   /** The instance for the next operation. Throws what the factory throws. */
   Actor<?> next(JavaActorClass code, ActorScope owner, String operation) {
-    boolean mayShare = !hasWaited && !owner.strictness().isStrict() && (latest == made || !hasHiddenReference);
-    hasWaited = false;
-    isShared = false;
     if (latest != null && canCopy(latest)) {
       return continueInCopy(operation);
-    } else if (latest != null && mayShare) {
-      isShared = true;
-      return latest;
     }
     forget();
     Actor<?> fresh = code.newInstance();
     ActorAccess.belongTo(fresh, owner);
-    fields = new InstanceFields(fresh, code::newInstance, owner.strictness());
+    fields = new InstanceFields(fresh, code::newInstance, code.warnings());
     made = fresh;
     latest = fresh;
     late = new LateAssignments(fresh, Instances::isBoundToInstance);
@@ -75,16 +64,6 @@ final class Instances {
     latest = ActorAccess.copy(latest, REFERENCES);
     late.continueIn(latest, operation);
     return latest;
-  }
-
-  /** The latest operation has returned a Future that is not complete, so other code may run before it ends. */
-  void waits(Strictness strictness) {
-    hasWaited = true;
-    if (isShared) {
-      strictness.warn("Operations share one instance, because a field refers back to the actor, as a lambda may. So a "
-          + "callback that outlives its operation could overwrite the changes of a later one. Replace that field with "
-          + "a method");
-    }
   }
 
   private static boolean isBoundToInstance(Object held) {

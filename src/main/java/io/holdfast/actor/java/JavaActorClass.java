@@ -17,7 +17,6 @@ import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
-import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
@@ -35,11 +34,11 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.UnchangedPaths;
 import io.holdfast.schema.Warnings;
 import io.holdfast.system.PerClass;
@@ -49,6 +48,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,7 +69,6 @@ public final class JavaActorClass implements ActorClass {
               && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class)))));
 
   public final StateModel state;
-  final HiddenMembers hidden;
   private final ObjectType type;
   private volatile boolean madeHandler; // a factory may make a subclass
   private final Supplier<? extends Actor<?>> factory;
@@ -92,19 +91,17 @@ public final class JavaActorClass implements ActorClass {
       throw new IllegalArgumentException(implementation.getName() + " is marked @OnWorker, but actors run on event "
           + "loops; return the Future of vertx.executeBlocking from the operations that block");
     }
-    TypeModel model = Recorder.model(declaration);
+    TypeModel model = TypedProxies.model(declaration);
     if (!ActorNames.TYPE.matcher(model.name()).matches()) {
       throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
           + "use up to 100 lower-case letters, digits and underscores, a letter first");
     }
     requireMarksInInterface(implementation, model);
     type = FactObject.STORED.withModel(model);
-    state = StateModel.ofActor(implementation, recordOf(implementation),
-        Strictness.of(implementation, declaration, warnings));
+    state = StateModel.ofActor(implementation, recordOf(implementation), warnings);
     // Now, because a deployment may replace the files while the class still runs.
     Long fingerprint = deployment.isOnHost() || downgrades() ? CodeFingerprint.of(implementation) : null;
     NamedRefusals.requireStorable(implementation);
-    hidden = new HiddenMembers(implementation);
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
       throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
@@ -115,10 +112,10 @@ public final class JavaActorClass implements ActorClass {
         Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
             .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
         Optional.empty(), Optional.empty(), Optional.empty(), Optional.ofNullable(fingerprint), Optional.empty());
-    schema = describe(Map.of(), state.strictness().isStrict()); // warnings wait for the first instance
+    schema = describe(Map.of());
   }
 
-  private ClassSchema describe(Map<String, EntryForm> entries, boolean reports) {
+  private ClassSchema describe(Map<String, EntryForm> entries) {
     Downgrader.requireComplete(state, entries.values());
     CallSchemas schemas = new CallSchemas();
     ClassSchema described = schemas.ofActor(type.model(), state,
@@ -128,11 +125,9 @@ public final class JavaActorClass implements ActorClass {
         .withIndexes(Stream.of(type.model().declaration(), state.type())
             .flatMap(each -> Stream.of(each.getAnnotationsByType(Index.class))).map(each -> List.of(each.value()))
             .distinct().toList());
-    if (reports) {
-      Stream.of(schemas.ignoredMarks(), VersionMarks.ofMethods(state.type(), type.model()),
-          VersionMarks.ofState(state, type.model().declaration(), entries.values()))
-          .forEach(findings -> VersionMarks.report(findings, state.strictness()));
-    }
+    VersionMarks.refuse(Stream.of(schemas.ignoredMarks(), VersionMarks.ofMethods(state.type(), type.model()),
+        VersionMarks.ofState(state, type.model().declaration(), entries.values()))
+        .flatMap(Collection::stream).toList());
     return described;
   }
 
@@ -160,11 +155,6 @@ public final class JavaActorClass implements ActorClass {
       known.note(name(), schema);
       hasNotedEntries = true;
     }
-  }
-
-  @Override
-  public Strictness strictness() {
-    return state.strictness();
   }
 
   /** Clients could call an operation that has the mark only in the class. */
@@ -282,14 +272,13 @@ public final class JavaActorClass implements ActorClass {
 
   /** Throws what the factory throws. */
   Actor<?> newInstance() {
-    hidden.warnings().forEach(warnings::add); // not earlier, because a class is also read only to be checked
     Actor<?> made = ActorAccess.make(() -> Objects.requireNonNull(factory.get(),
         () -> "the factory of " + this + " has returned null"), deployment.vertx);
     if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
       madeHandler = true;
     }
     if (!knowsEntries) {
-      schema = describe(ActorAccess.entriesOf(made), true);
+      schema = describe(ActorAccess.entriesOf(made));
       knowsEntries = true;
     }
     return made;

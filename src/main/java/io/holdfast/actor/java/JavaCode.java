@@ -34,7 +34,7 @@ import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.call.RequestResults;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.overview.StoredEntry;
-import io.holdfast.schema.Strictness;
+import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Runs the operations of one loaded actor in this JVM. Between them, it keeps the instance and the state's record. */
 final class JavaCode implements ActorCode, ActorScope {
@@ -118,9 +119,12 @@ final class JavaCode implements ActorCode, ActorScope {
   public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
     Future<?> admitted = actor instanceof Downgrade<?> ? home.classes().admitted(type) : Future.succeededFuture();
-    return admitted.succeeded() ? convert(actor, Downgrader.of(actor, type, home), given, version)
-        : Future.future(known -> admitted.onComplete(over -> home.resume(known::complete))).compose(known -> admitted)
-            .compose(known -> convert(given, version, deadlineMs));
+    if (!admitted.succeeded()) {
+      return Future.future(known -> admitted.onComplete(over -> home.resume(known::complete)))
+          .compose(known -> admitted).compose(known -> convert(given, version, deadlineMs));
+    }
+    Supplier<Future<StoredValues>> conversion = () -> convert(actor, Downgrader.of(actor, type, home), given, version);
+    return version == 0 ? ReadPolicy.strictly(conversion) : conversion.get(); // an edit, or else a migration
   }
 
   @Override
@@ -168,7 +172,7 @@ final class JavaCode implements ActorCode, ActorScope {
 
   private Value convert(EntryForm entries, StoredEntry entry, Downgrader down) {
     try {
-      Object read = entries.read(entry.version(), entry.value(), form.version(), strictness(), home.knownSchemas());
+      Object read = entries.read(entry.version(), entry.value(), form.version(), type.warnings(), home.knownSchemas());
       Value value = entries.values().toValue(read);
       entries.values().requireComesBack(read, value);
       return down == null ? value : down.entry(entries, read);
@@ -200,22 +204,12 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   @Override
-  public Strictness strictness() {
-    return form.strictness();
-  }
-
-  @Override
   public OperationScope operationOf(Object instance) {
     OperationScope now = open;
     if (now == null || !instances.isCurrent(instance)) {
       throw home.late();
     }
     return now;
-  }
-
-  @Override
-  public void requireCancelIsMeant() {
-    type.hidden.requireCancelIsMeant();
   }
 
   private final class JavaTurn implements CodeTurn {
@@ -254,7 +248,7 @@ final class JavaCode implements ActorCode, ActorScope {
 
     private Arguments arguments() {
       return operation.versions().arguments(activation.call().arguments(), activation.cause().isTriedAgain(),
-          form.strictness(), home.knownSchemas());
+          type.warnings(), home.knownSchemas());
     }
 
     /**
@@ -289,7 +283,6 @@ final class JavaCode implements ActorCode, ActorScope {
 
     @Override
     public void awaited() {
-      instances.waits(form.strictness());
       if (deployment != null) {
         holdsDeployment = true;
         deployment.awaits(1);
@@ -300,9 +293,9 @@ final class JavaCode implements ActorCode, ActorScope {
     public List<ActorFact> facts(Object result) {
       List<ActorFact> facts = close();
       instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), result);
-      operation.checkResultArrives(result, form.strictness());
+      operation.checkResultArrives(result);
       if (RequestResults.isWanted(activation.call())) {
-        operation.checkResultIsReadable(result, form.strictness());
+        operation.checkResultIsReadable(result);
       }
       return facts;
     }

@@ -75,7 +75,7 @@ public final class KitReader {
         : read(stored.version(),
             code -> formOf(code, name) != null && boxed(formOf(code, name).values().type()) == boxed(values), asStored,
             () -> boxed(values).cast(formOf(running, name).read(stored.version(), stored.value(),
-                running.state.version(), running.strictness(), known())));
+                running.state.version(), running.warnings(), known())));
   }
 
   /**

@@ -76,7 +76,7 @@ final class ReadConversion {
     } else if (batch.version() < form.version() && entries.downgrade() == null) {
       throw noDowngrade();
     }
-    Object read = entries.read(given.version(), given.value(), form.version(), type.strictness(),
+    Object read = entries.read(given.version(), given.value(), form.version(), type.warnings(),
         schemas.of(type.name()));
     return batch.version() == form.version() ? entries.values().toValue(read)
         : entries.downgraded(batch.version(), read);

@@ -6,12 +6,11 @@ import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.TaskPolicy;
 import io.holdfast.actor.TaskRate;
 import io.holdfast.actor.Throttled;
-import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.rate.RateRule;
-import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -21,13 +20,11 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.CallSchemas;
-import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.object.Failures;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Fields;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.OfferedRate;
 import io.vertx.core.AsyncResult;
@@ -65,24 +62,23 @@ public final class TaskClass extends TaskCode {
   private static final long LONGEST_LATE_FUTURE_MS = 60_000;
 
   final TypeModel model;
+  final Warnings warnings = new Warnings(); // these go only to the log
   private final Object implementation;
   private final ClassSchema schema;
-  private final Strictness strictness;
   private final ActorDeployment deployment;
   private final Map<Method, TaskTerms> policies = new HashMap<>();
   private final Map<String, RateRule> rates = new HashMap<>(); // by operation
 
   /** @throws IllegalArgumentException if the interface breaks a rule; the message says what to change */
   public TaskClass(Class<?> declaration, Object implementation, int atOnce, ActorDeployment deployment) {
-    super(Recorder.modelOfTasks(declaration).name(), atOnce);
-    model = Recorder.modelOfTasks(declaration);
+    super(MethodRefs.modelOfTasks(declaration).name(), atOnce);
+    model = MethodRefs.modelOfTasks(declaration);
     this.implementation = declaration.cast(implementation);
     this.deployment = deployment;
-    strictness = Strictness.of(implementation.getClass(), declaration, new Warnings());
     CallSchemas schemas = new CallSchemas();
     schema = schemas.ofTasks(model);
-    VersionMarks.report(schemas.ignoredMarks(), strictness);
-    VersionMarks.report(VersionMarks.ofMethods(implementation.getClass(), model), strictness);
+    VersionMarks.refuse(schemas.ignoredMarks());
+    VersionMarks.refuse(VersionMarks.ofMethods(implementation.getClass(), model));
     model.operations().forEach(operation -> readPolicy(operation.method()));
     model.operations().forEach(operation -> rates.put(operation.name(), readRate(operation)));
     for (Method own : implementation.getClass().getMethods()) {
@@ -174,20 +170,13 @@ public final class TaskClass extends TaskCode {
     return "@TaskPolicy(timeout = …) on its method";
   }
 
-  /** @param sender the class of the actor that has made the task; null if it is not deployed */
-  Strictness strictnessFor(ActorClass sender) {
-    return strictness.isStrict() || sender == null ? strictness : sender.strictness();
-  }
-
   @Override
   protected void begin(TaskRun run) {
     OperationModel method;
     Arguments arguments;
     try {
       method = model.among(() -> run.classes().schemas().of(name)).operation(run.operation());
-      ActorClass sender = run.classes().find(ActorNames.type(run.actor()));
-      arguments = method.versions().arguments(run.arguments(), true,
-          strictnessFor(sender), run.classes().schemas().of(name));
+      arguments = method.versions().arguments(run.arguments(), true, warnings, run.classes().schemas().of(name));
       method.check(arguments);
     } catch (RuntimeException unfit) { // another version of the interface has made it
       run.cannotRun("the code at this host cannot run it (" + unfit.getMessage() + "); deploy code that can, or "
@@ -335,9 +324,9 @@ public final class TaskClass extends TaskCode {
         return;
       }
       try {
-        method.checkResultArrives(done.result(), Strictness.ALWAYS);
+        method.checkResultArrives(done.result());
         if (run.wantsResult()) {
-          method.checkResultIsReadable(done.result(), strictnessFor(run.classes().find(ActorNames.type(run.actor()))));
+          method.checkResultIsReadable(done.result());
         }
         run.returned(method.resultValue(done.result()));
       } catch (RuntimeException | StackOverflowError e) {

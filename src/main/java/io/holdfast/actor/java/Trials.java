@@ -150,12 +150,12 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
 
     @Override
     Object read() {
-      return form.read(its, stored, own, type.strictness(), known);
+      return form.read(its, stored, own, type.warnings(), known);
     }
 
     @Override
     Object upgradeAs(long version) {
-      return form.read(version, stored, version + 1, type.strictness(), known);
+      return form.read(version, stored, version + 1, type.warnings(), known);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypeModel;
-import io.holdfast.schema.Strictness;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -24,9 +23,11 @@ final class VersionMarks {
   private VersionMarks() {
   }
 
-  /** Refuses a strict class with an {@link IllegalArgumentException}, and warns any other. */
-  static void report(Collection<String> findings, Strictness strictness) {
-    findings.forEach(each -> strictness.refuseOrWarn(each, () -> new IllegalArgumentException(each)));
+  /** Refuses the class with an {@link IllegalArgumentException} if anything was found. */
+  static void refuse(Collection<String> findings) {
+    if (!findings.isEmpty()) {
+      throw new IllegalArgumentException(String.join(". ", findings));
+    }
   }
 
   /** Of a class of actors or of tasks. */

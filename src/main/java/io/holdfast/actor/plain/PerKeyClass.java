@@ -94,7 +94,6 @@ public final class PerKeyClass implements ActorClass {
     }
   }
 
-  /** It is strict, so that a search is refused where it would have to guess. */
   private ClassSchema describeStates() {
     DictValue described = recipe.hasForm() ? (DictValue) new CallSchemas().ofState(recipe.declaredForm()
         .<Class<?>>map(StateModel::record).orElse(Map.class))

@@ -1,6 +1,5 @@
 package io.holdfast.actor.scope;
 
-import io.holdfast.actor.scope.Recorder.Recorded;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
@@ -23,45 +22,40 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class MethodRefs {
   private static final ClassValue<AtomicReference<Found>> FOUND = new PerClass<>(function -> new AtomicReference<>());
+  private static final ClassValue<TypeModel> OF_TASKS = new PerClass<>(TypeModel::ofTasks);
 
-  /** @param operation null if the function is no reference to an operation of the type */
   private record Found(TypeModel type, OperationModel operation) {
   }
 
   private MethodRefs() {
   }
 
-  /** @throws BadArguments unless the function refers to an operation of the type, which can take these arguments */
-  public static Recorded call(TypeModel type, Serializable function, Object... arguments) {
-    OperationModel operation = require(type, function);
-    return new Recorded(type, operation, asDeclared(type, operation, 0, arguments), null);
+  /** @throws IllegalArgumentException as {@link TypeModel#ofTasks} */
+  public static TypeModel modelOfTasks(Class<?> declaration) {
+    return OF_TASKS.get(declaration);
   }
 
-  /** Returns null unless the function refers to an operation of the type. */
-  static OperationModel find(TypeModel type, Object function) {
+  /** @throws BadArguments unless the function refers to an operation of the type, which can take these arguments */
+  public static TypedCall call(TypeModel type, Serializable function, Object... arguments) {
+    OperationModel operation = require(type, function);
+    return new TypedCall(type, operation, asDeclared(type, operation, 0, arguments));
+  }
+
+  static OperationModel require(TypeModel type, Object function) {
     AtomicReference<Found> cache = FOUND.get(function.getClass());
     Found found = cache.get();
     if (found == null || found.type != type) {
       SerializedLambda described = describe(function);
-      found = new Found(type, described == null ? null : Stream.concat(type.operations().stream(),
-          type.internal().stream()).filter(each -> refersTo(described, type, each.method())).findAny().orElse(null));
+      found = new Found(type, Stream.concat(type.operations().stream(), type.internal().stream())
+          .filter(each -> described != null && refersTo(described, type, each.method())).findAny()
+          .orElseThrow(() -> refusalOf(type, described)));
       cache.set(found);
     }
     return found.operation;
   }
 
-  static OperationModel require(TypeModel type, Object function) {
-    OperationModel operation = find(type, function);
-    if (operation == null) {
-      throw refusalOf(type, function);
-    }
-    return operation;
-  }
-
-  /** Says why {@link #find} has found nothing. */
-  static BadArguments refusalOf(TypeModel type, Object function) {
+  private static BadArguments refusalOf(TypeModel type, SerializedLambda described) {
     String name = type.declaration().getSimpleName();
-    SerializedLambda described = describe(function);
     String form = "Give a method reference, and its arguments beside it: " + name + "::method, a, b";
     if (described == null) {
       return new BadArguments("a call of " + name + " was given as an object whose code Holdfast cannot see. " + form

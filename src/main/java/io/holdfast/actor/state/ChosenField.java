@@ -48,7 +48,7 @@ public final class ChosenField {
   /** Returns the state with that value, or without the field. Throws {@code BadArguments} if it lacks the place. */
   public DictValue with(DictValue state, List<Value> value) {
     Type type = running.state();
-    DictValue ready = in(state).isEmpty() ? path.prepared(state, type, versions, true) : state;
+    DictValue ready = in(state).isEmpty() ? path.prepared(state, type, versions) : state;
     return value.isEmpty() && in(ready).isEmpty() ? state
         : path.throughWrappers(ready, type).with(ready, value.isEmpty() ? null : value.get(0), type);
   }

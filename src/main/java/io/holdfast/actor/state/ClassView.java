@@ -3,7 +3,6 @@ package io.holdfast.actor.state;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields.Field;
@@ -12,9 +11,7 @@ import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.Scalar;
 import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Gives a search the parts of stored states as their class would see them. Serves one page, on one thread. */
@@ -23,54 +20,33 @@ public final class ClassView {
   /** Without a class, all is compared as it is stored. */
   public static final ClassView NONE = new ClassView("", null, List.of(), new Warnings());
 
-  /** A field that states of this version lack. */
-  private record Gap(Field field, long version) {
-  }
-
   final ClassSchema schema; // null without a class
   final long version; // 0 if any will do
   final boolean isOfPlainClass; // which converts no states
-  private final boolean isStrict;
-  private final boolean convertsAll; // otherwise only the states that it would refuse
-  private final boolean convertsLater;
   private final String type;
   private final Warnings warnings;
   private final ReadPolicy reader;
-  private final List<ClassSchema> known;
-  private final Map<Gap, Boolean> moved = new HashMap<>(); // so that schemas are not compared for each state
   private StateSet last;
   private DictValue lastRead;
 
   /** Takes the schemas that the type has had, and the warnings of its class. */
   public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
-    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings, false, false);
+    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings);
   }
 
   /** The view of any version. Its schema may be null. */
   ClassView(ReaderVersions call, ClassSchema schema, long version) {
-    this(call.type, schema, version, call.running, call.known, call.warnings,
-        call.reader != null && !call.isInferred() || version != call.version(), call.reader != null);
+    this(call.type, schema, version, call.running, call.known, call.warnings);
   }
 
   private ClassView(String type, ClassSchema schema, long version, ClassSchema running, List<ClassSchema> known,
-      Warnings warnings, boolean isAskedFor, boolean convertsLater) {
-    this.convertsLater = convertsLater;
+      Warnings warnings) {
     this.version = version;
-    isStrict = running != null && running.isStrict();
-    isOfPlainClass = isStrict && running.isOutline(); // the outline of an early worker is never strict
-    convertsAll = isAskedFor || isStrict;
+    isOfPlainClass = running != null && running.isOutline();
     this.type = type;
     this.schema = schema;
-    this.known = known;
     this.warnings = warnings;
-    reader = new ReadPolicy(RecordForm.isExact() && !isStrict() ? ReadFor.RENAMING : ReadFor.SEARCH,
-        ReadPolicy.among(known, ClassSchema::state));
-  }
-
-  /** Whether a state of another version must be converted before this path is followed in it. */
-  boolean converts(StatePath path, StateSet stored, boolean findsGaps) {
-    return convertsAll && !findsGaps || convertsLater && stored.version() > version || schema == null
-        || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
+    reader = new ReadPolicy(ReadFor.SEARCH, ReadPolicy.among(known, ClassSchema::state));
   }
 
   /** Returns as much of a plain class's fields as the path needs, and any other state as it is. */
@@ -88,12 +64,12 @@ public final class ClassView {
 
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */
   List<StatePart> parts(StatePath path, StateSet stored) {
-    List<StatePart> found = path.allIn(stored.state(), schema.state());
     if (stored.version() != version) {
-      refuseOrWarn(path, found, stored.version(),
-          "some states have version " + stored.version() + ", and their class has version " + version);
-      return found;
-    } else if (found.size() == 1 && isFinal(found.get(0))) {
+      throw cannotTell(path, "some states have version " + stored.version() + ", and their class has version "
+          + version);
+    }
+    List<StatePart> found = path.allIn(stored.state(), schema.state());
+    if (found.size() == 1 && isFinal(found.get(0))) {
       return found;
     } else if (stored != last) {
       lastRead = (DictValue) reader.read(stored.state(), schema.state());
@@ -101,9 +77,8 @@ public final class ClassView {
     }
     List<StatePart> read = path.allIn(lastRead, schema.state());
     for (StatePart part : read) {
-      if (part.missing() != null && (isStrict || !part.missing().isRequired())) { // else the class reads null
-        refuseOrWarn(path, List.of(part), stored.version(),
-            "some states lack " + part.missing().name() + ", and no fixed default applies to them");
+      if (part.missing() != null) {
+        throw cannotTell(path, "some states lack " + part.missing().name() + ", and no fixed default applies to them");
       }
     }
     return read;
@@ -127,28 +102,14 @@ public final class ClassView {
         || part.type().core() instanceof Constants constants && constants.has(part.value()));
   }
 
-  boolean isStrict() {
-    return isStrict;
-  }
-
-  void warn(String why, String ifStrict) {
+  void warn(String why) {
     if (schema != null) {
-      warnings.add("A search may have found the wrong actors, because " + why + ". A strict class " + ifStrict + ".");
+      warnings.add("A search may have found the wrong actors, because " + why + ".");
     }
   }
 
-  private boolean mayHaveMoved(List<StatePart> parts, long stored) {
-    return parts.stream().anyMatch(part -> part.missing() != null && moved.computeIfAbsent(
-        new Gap(part.missing(), stored), gap -> schema.mayHaveMoved(gap.field, stored, known, ClassSchema::state)));
-  }
-
-  /** If this returns, the parts are compared as they are stored, and a missing one is null. */
-  private void refuseOrWarn(StatePath path, List<StatePart> parts, long stored, String why) {
-    String advice = why + ". Run 'holdfast migrate " + type + "/'";
-    if (isStrict || mayHaveMoved(parts, stored)) {
-      throw new BadArguments("the search cannot tell what '" + path + "' is: " + advice
-          + ", or write ? behind the name to compare what is stored");
-    }
-    warn(advice, "refuses such a search");
+  private BadArguments cannotTell(StatePath path, String why) {
+    return new BadArguments("the search cannot tell what '" + path + "' is: " + why + ". Run 'holdfast migrate " + type
+        + "/', or write ? behind the name to compare what is stored");
   }
 }

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.schema.Constants;
-import io.holdfast.schema.Scalar;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
@@ -15,10 +14,8 @@ import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
-import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +32,6 @@ final class ComparedValue {
   private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,99})(\\.\\d{1,100})?([eE][-+]?\\d{1,3})?");
   private static final Pattern QUOTED = Pattern.compile("'[^']*'");
   private static final Pattern DIGITS = Pattern.compile("-?\\d{1,18}");
-  private static final Pattern YEAR_OR_MONTH = Pattern.compile("\\d{4}(-\\d\\d)?");
 
   /** How a part compares with the value. {@code order} is null if the two have none. */
   record Outcome(boolean isEqual, Integer order) {
@@ -57,36 +53,25 @@ final class ComparedValue {
   private final ExactJson json = new ExactJson();
   private final Map<Type, Reading> readings = new HashMap<>();
   private final boolean isWritten;
-  private final boolean isStrict;
   private final boolean isByOrder;
   private final String path;
   // What it spells, for text that may hold a number or a time; each may be null.
   private final Object number;
   private final Object time;
 
-  ComparedValue(Value given, boolean isWritten, Type declared, String path, boolean isByOrder, boolean isStrict) {
+  ComparedValue(Value given, boolean isWritten, Type declared, String path, boolean isByOrder) {
     this.isWritten = isWritten;
-    this.isStrict = isStrict;
     this.isByOrder = isByOrder;
     this.path = path;
     String text = isWritten ? ((StringValue) given).value() : null;
     boolean isNull = isWritten && (text.equals("null") || Decoder.isNull(text, declared));
-    boolean isJson = isWritten && (Decoder.isJson(text, declared) || !isStrict && isListOrMap(text));
+    boolean isJson = isWritten && Decoder.isJson(text, declared);
     withQuotes = isWritten && !isByOrder && QUOTED.matcher(text).matches() ? given : null;
     value = isNull ? Value.none() : isJson ? Decoder.ofPerson(json, null).untyped(text)
         : withQuotes != null ? Value.of(text.substring(1, text.length() - 1)) : given;
     word = isNull || isJson || withQuotes != null ? null : text;
     number = word != null || !(value instanceof StringValue) ? numberIn(value) : null;
     time = keyOf(ScalarKind.MOMENT, value);
-  }
-
-  /** A class that is not strict may have stored one where it declares text. */
-  private static boolean isListOrMap(String word) {
-    try {
-      return Decoder.isJson(word, Type.ANYTHING) && !(ValueJson.fromText(word) instanceof StringValue);
-    } catch (MalformedValue text) {
-      return false;
-    }
   }
 
   private static Object keyOf(ScalarKind kind, Value value) {
@@ -117,9 +102,7 @@ final class ComparedValue {
 
   /** Returns the key of all parts of this type that it equals, or null if they may have several. */
   Object onlyKey(Type type) {
-    boolean isGuessed = type.kind() == ScalarKind.TEXT && !isStrict && (number != null || time != null);
-    return type instanceof Type.Single && withQuotes == null && !isGuessed && !isCollection() ? reading(type).key
-        : null;
+    return type instanceof Type.Single && withQuotes == null && !isCollection() ? reading(type).key : null;
   }
 
   private Reading reading(Type type) {
@@ -146,31 +129,14 @@ final class ComparedValue {
     }
     boolean isCount = kind == ScalarKind.DURATION && word != null && DIGITS.matcher(word).matches();
     Value given = isCount && !word.equals("0") ? Value.of(Long.parseLong(word)) : value;
-    boolean lacksUnit = kind == ScalarKind.DURATION && given instanceof IntValue count && isWritten
-        && (isStrict || !Decoder.isMeantAsMicroseconds(count.value()));
+    boolean lacksUnit = kind == ScalarKind.DURATION && given instanceof IntValue && isWritten;
     Object read = lacksUnit ? null : single.read(given);
     if (read != null) {
       return new Reading(single.key(read), null);
     } else if (kind == ScalarKind.ID && isByOrder && value instanceof StringValue beginning) {
       return new Reading(beginning.value(), null);
     }
-    boolean mayBeInText = kind == ScalarKind.TEXT && !isStrict && !isCollection(); // as a number or a time
-    return new Reading(null, mayBeInText || isTextBound(type) ? null : misfitOf(single));
-  }
-
-  /** Whether it bounds the text of such parts, as {@code 2026-06} does for times that are stored as text. */
-  private boolean isTextBound(Type type) {
-    ScalarKind kind = type.kind();
-    if (isStrict || !isByOrder || kind == null || !(value instanceof StringValue text)) {
-      return false;
-    }
-    boolean isMeant = word == null && (text.value().isEmpty() || Character.isDigit(text.value().charAt(0)));
-    return switch (kind) {
-      case MOMENT, ZONED, LOCAL, DATE, TIME, MONTH ->
-          !((Scalar) type).isForeign() && (isMeant || YEAR_OR_MONTH.matcher(text.value()).matches());
-      case CONSTANT -> word == null;
-      default -> false;
-    };
+    return new Reading(null, misfitOf(single));
   }
 
   private String misfitOf(Type.Single type) {
@@ -220,9 +186,9 @@ final class ComparedValue {
   }
 
   /** Whether the part is a number or a time as text, and an order by this word would be that of its letters. */
-  boolean isTextByMistake(Value part, Type type) {
+  boolean isTextByMistake(Value part) {
     return word != null && isByOrder && number == null && time == null && part instanceof StringValue
-        && !isTextBound(type) && (numberIn(part) != null || keyOf(ScalarKind.MOMENT, part) != null);
+        && (numberIn(part) != null || keyOf(ScalarKind.MOMENT, part) != null);
   }
 
   @Override

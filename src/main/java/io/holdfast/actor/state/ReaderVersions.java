@@ -92,7 +92,7 @@ public final class ReaderVersions {
       if (trials.size() > compared) {
         return Objects.equals(part.apply(trials.get(compared - 1)), part.apply(trials.get(compared)));
       }
-      return running == null || !running.isStrict() || isInferred() && !trials.isEmpty() && !lacksFields();
+      return running == null || isInferred() && !trials.isEmpty() && !lacksFields();
     }
 
     private boolean lacksFields() {

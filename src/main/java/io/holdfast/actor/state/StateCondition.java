@@ -78,7 +78,6 @@ public final class StateCondition {
   private final List<StateCondition> otherChoices = new ArrayList<>();
   // What the states of this page have had.
   private boolean wasFound;
-  private boolean wasSet;
   private boolean beginningWasFound;
   private boolean wasCompared;
   private boolean misfitWasCompared; // a part that is not what the class declares
@@ -96,8 +95,7 @@ public final class StateCondition {
     Type whole = declared == null ? Type.ANYTHING : declared.core();
     Type element = StatePath.elementOf(whole);
     boolean isList = isWritten && ((StringValue) given).value().matches("(?s)(\\[|\\{\\s*\"\\$).*");
-    value = new ComparedValue(given, isWritten, isList ? whole : element, path.toString(), isByOrder(),
-        view.isStrict());
+    value = new ComparedValue(given, isWritten, isList ? whole : element, path.toString(), isByOrder());
     if (Weight.of(value.value, LARGEST + 1) > LARGEST || !isFlat(value.value, StatePath.DEEPEST)) {
       throw tooLarge();
     }
@@ -249,14 +247,7 @@ public final class StateCondition {
   }
 
   boolean needsConversion(StateSet state) {
-    return state.version() != view.version && version() != 0
-        && (operator.equals(ANY) || view.converts(path, state, findsGaps()));
-  }
-
-  /** With a class that is not strict, programs search for null to find the states that lack a new field. */
-  boolean findsGaps() {
-    return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY)
-        && choicesByKey.isEmpty() && otherChoices.stream().allMatch(StateCondition::findsGaps);
+    return state.version() != view.version && version() != 0;
   }
 
   /** Returns what it would compare in this state. */
@@ -283,7 +274,6 @@ public final class StateCondition {
     latest = parts;
     for (StatePart part : parts) {
       wasFound |= part.value() != null;
-      wasSet |= part.value() != null && part.value() != Value.none();
       holds |= operator.equals(IN) ? hasChosenKey(part) : !operator.equals(ANY) && holdsFor(part);
     }
     for (StateCondition each : otherChoices) {
@@ -345,16 +335,11 @@ public final class StateCondition {
   private Outcome compare(Value part, Type type, boolean isMember) {
     ScalarKind kind = type.kind();
     Outcome declared = value.asDeclared(part, type);
-    boolean isLoose = kind == ScalarKind.TEXT && !view.isStrict();
-    Outcome outcome = part.equals(value.withQuotes) ? new Outcome(true, 0) : declared != null && !isLoose ? declared
-        : isMember && kind != null && !isLoose && !isByOrder() ? new Outcome(false, null) // it means another member
+    Outcome outcome = part.equals(value.withQuotes) ? new Outcome(true, 0) : declared != null ? declared
+        : isMember && kind != null && !isByOrder() ? new Outcome(false, null) // it means another member
         : value.asStored(part, kind == null);
-    if (declared != null && isLoose && holds(declared) != holds(outcome)) {
-      view.warn("it has compared text as a number or a time. Declare the type, or put the value in double quotes",
-          "compares text as text");
-    }
     boolean isCompared = outcome != null && (outcome.order() != null || !isByOrder())
-        && (outcome == declared || !value.isTextByMistake(part, type));
+        && (outcome == declared || !value.isTextByMistake(part));
     misfitWasCompared |= isCompared && declared == null && outcome.order() != null
         && !(type instanceof Type.Single single && single.read(part) != null) && isByOrder();
     wasCompared |= isCompared;
@@ -386,12 +371,9 @@ public final class StateCondition {
     }
     // States of an earlier version may have other types and constants.
     String misfit = mayBeUnknown || wasEqual || misfitWasCompared ? null : value.misfit(ofPart);
-    if (misfit != null && !view.isStrict() && value.word == null && !isByOrder()
-        && value.value instanceof StringValue) { // such as a constant that the class has lost
-      view.warn("it has looked for a text that is no value of the declared type", "refuses such a search");
-    } else if (misfit != null) {
+    if (misfit != null) {
       throw new BadArguments(misfit + ". To compare what is stored whatever its type, write ? behind the name");
-    } else if (isByOrder() && value.value == Value.none() && (wasSet || view.isStrict())) {
+    } else if (isByOrder() && value.value == Value.none()) {
       throw new BadArguments("null is neither less nor greater than anything; write " + path + "=null or " + path
           + "!=null");
     } else if (!wasCompared && other != null && (isByOrder() || !mayBeUnknown)) {
@@ -416,14 +398,11 @@ public final class StateCondition {
           + "'. Give each condition by itself, as in --where A --where B. All must hold, so for an 'or' use 'in', or "
           + "search twice. If it is text, put it in double quotes");
     } else if (ofPart.kind() == ScalarKind.TEXT && FOREIGN_SYNTAX.matcher(value.word).matches()) {
-      String cure = "Text has double quotes or none, null is in lower case, and there are no patterns";
-      if (view.isStrict()) {
-        throw new BadArguments("'" + path + "' would be compared with exactly the text " + value + ". " + cure
-            + ". If you mean this text, put it in double quotes");
-      }
-      view.warn("it has taken single quotes, a pattern or None as part of a text. " + cure, "refuses such a search");
-    } else if (FURTHER_IN.matcher(value.word).find()) { // released programs may mean this text
-      view.warn("it has taken a further 'in' as part of a text. Give each condition by itself", "does the same");
+      throw new BadArguments("'" + path + "' would be compared with exactly the text " + value + ". Text has double "
+          + "quotes or none, null is in lower case, and there are no patterns. If you mean this text, put it in double "
+          + "quotes");
+    } else if (FURTHER_IN.matcher(value.word).find()) { // ordinary text may look like that
+      view.warn("it has taken a further 'in' as part of a text. Give each condition by itself");
     }
   }
 }

@@ -150,7 +150,7 @@ public final class StateFilter {
   }
 
   private boolean isLeftToReader(StateCondition condition, StateSet stored) {
-    return versions.isLeftToReader(stored.version()) && condition.version() == version && !condition.findsGaps();
+    return versions.isLeftToReader(stored.version()) && condition.version() == version;
   }
 
   /** Has the class convert a batch of states, by the keys of their actors. Completes on any thread. */
@@ -216,7 +216,7 @@ public final class StateFilter {
   /** Checks the conditions that were left to a reader, for a state that it has upgraded, or has failed to. */
   public boolean matchesUpgraded(long its, DictValue state) {
     StateSet bare = withoutNotes(its, state);
-    return conditions.stream().allMatch(each -> each.version() != version || each.findsGaps() || each.holdsFor(bare));
+    return conditions.stream().allMatch(each -> each.version() != version || each.holdsFor(bare));
   }
 
   /** The state in the version in which the conditions have seen it. */

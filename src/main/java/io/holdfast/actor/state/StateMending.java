@@ -267,7 +267,7 @@ public final class StateMending {
       if (value != null && path.in(state, components).value() == null) {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
-          state = path.prepared(state, described, ReadPolicy.among(home.knownSchemas(), place), schema.isStrict());
+          state = path.prepared(state, described, ReadPolicy.among(home.knownSchemas(), place));
         }
         // In stored fields, the path may end at a reference or a wrapper, which has no place for the value.
         if (isDescribed ? path.isUndeclaredIn(state, described) || schema.isOfFields()
@@ -291,12 +291,9 @@ public final class StateMending {
     StatePath.StatePart part = path.in(state, described == null ? Type.ANYTHING : described);
     String further = described == null || Decoder.isJson(word, Type.ANYTHING) ? null
         : StateCondition.furtherIn(word, name -> described.fields().find(name) != null);
-    if (further != null && schema.isStrict()) {
+    if (further != null) {
       throw new BadArguments(refused(home, "the value of '" + path + "' has a further change of '" + further + "'. "
           + "Give each change by itself, as in --set A --set B. If it is text, put it in double quotes"));
-    } else if (further != null) {
-      home.actorClass().warnings().add("An edit has taken what looks like a further change as part of a text. Give "
-          + "each change by itself, or put the text in double quotes. A strict class refuses such an edit.");
     }
     boolean staysText = (described == null || path.findIn(described) == null) && part.value() instanceof StringValue
         && !Decoder.isJson(word, Type.ANYTHING);

@@ -264,15 +264,11 @@ final class StatePath {
   }
 
   /**
-   * The state with its class's present names and defaults, so that this part can be added to it.
-   *
-   * @param keepsUnset whether only what the path leads through gets its default. A stored default would count as set
+   * The state with its class's present names and defaults, so that this part can be added to it. Only what the
+   * path leads through gets its default, because a stored default would count as set.
    */
-  DictValue prepared(DictValue state, Type type, Supplier<List<Type>> versions, boolean keepsUnset) {
+  DictValue prepared(DictValue state, Type type, Supplier<List<Type>> versions) {
     DictValue whole = (DictValue) new ReadPolicy(ReadFor.SEARCH, versions).read(state, type);
-    if (!keepsUnset) {
-      return whole;
-    }
     DictValue result = (DictValue) new ReadPolicy(ReadFor.RENAMING, versions).read(state, type);
     for (int depth = 1; depth < steps.size(); depth++) {
       StatePath outer = prefix(depth);

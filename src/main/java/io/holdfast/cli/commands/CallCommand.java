@@ -6,7 +6,6 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ParameterNames;
@@ -125,14 +124,14 @@ public final class CallCommand implements CliCommand {
   private Future<Value> callAsTyped(Terminal terminal, SharedObjects objects, Arguments words, ClassSchema schema) {
     ExactJson json = new ExactJson();
     Decoder input = Decoder.ofPerson(json, schema);
-    CallSchema declared = schema == null || RecordForm.isExact() && !schema.isStrict() ? null : schema.call(operation);
+    CallSchema declared = schema == null ? null : schema.call(operation);
     return call(objects, ParameterNames.readEach(words, declared == null ? Fields.UNKNOWN : declared.parameters(),
         (word, its) -> input.word(((StringValue) word).value(), its == null ? Type.ANYTHING : its.type(), null,
             its == null ? "" : its.name().value(),
             text -> ArgumentText.value(text, "ARG", json)))).andThen(outcome -> {
               if (!(outcome.cause() instanceof BadArguments)) {
                 input.doubt().ifPresent(why -> terminal.say("warning: " + Terminal.oneLine(why) + ". It was passed on "
-                    + "as it is; a strict class would refuse it"));
+                    + "as it is"));
               }
             }).recover(failure -> Future.failedFuture(input.explained(failure)));
   }

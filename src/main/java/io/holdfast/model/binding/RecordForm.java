@@ -1,6 +1,5 @@
 package io.holdfast.model.binding;
 
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -106,9 +105,9 @@ public enum RecordForm {
     return form == null ? configured() : form;
   }
 
-  /** Runs a conversion for a class that may be strict. */
-  public static <T> T checked(Strictness strictness, Supplier<T> conversion) {
-    return strictness.isStrict() && current() != PLAIN ? ANNOTATED_ONLY.apply(conversion) : conversion.get();
+  /** Runs a conversion that refuses a record whose annotations cannot be followed. */
+  public static <T> T checked(Supplier<T> conversion) {
+    return current() != PLAIN ? ANNOTATED_ONLY.apply(conversion) : conversion.get();
   }
 
   /** Runs a conversion in this form. */

@@ -1,6 +1,5 @@
 package io.holdfast.model.binding;
 
-import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
@@ -37,8 +36,7 @@ import org.jetbrains.annotations.ApiStatus;
  * {@code Set} tell that. Each number is a place among the dicts, lists and sets of the state, in the order of its text.
  *
  * @param natural these come back as a {@code TreeMap} or {@code TreeSet}
- * @param compared these had a comparator, which is code. They come back in their order. In a strict class, they
- *     refuse new members
+ * @param compared these had a comparator, which is code. They come back in their order, and refuse new members
  */
 @ApiStatus.Internal
 public record SortedParts(List<Integer> natural, List<Integer> compared) {
@@ -47,57 +45,35 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
   private static final ThreadLocal<Map<Value, Sorting>> MARKS = new ThreadLocal<>();
 
   /** A value, and what was sorted in it. */
-  public record Noted(Value value, SortedParts sorted, Map<Value, Sorting> sortings) {
+  public record Noted(Value value, SortedParts sorted) {
   }
 
-  /**
-   * How one map or set is sorted.
-   *
-   * @param comparator null if the order is natural, and once the actor has been unloaded
-   * @param strictness null while a state is written
-   */
-  public record Sorting(boolean isNatural, Comparator<?> comparator, Strictness strictness) {
-    private static final String RISK = "map or set of the state had a comparator, which is not stored, so it cannot "
-        + "sort a new member%s; copy it into a new sorted one and give that to setState(), or let the record's "
-        + "constructor build it";
-    private static final String WARNING = "A " + RISK.formatted(" once the actor has been unloaded");
-
-    /** Returns the comparator for a new member, or null if that has to go to the end. */
-    @SuppressWarnings("unchecked") // it has sorted the same members
-    <T> Comparator<T> forNewMember() {
-      strictness.refuseOrWarn(WARNING, () -> new IllegalStateException("a " + RISK.formatted("")));
-      return (Comparator<T>) comparator;
-    }
-  }
+  private enum Sorting { NATURAL, COMPARED }
 
   /** @param earlier as for {@link Conversion#toValueAfter} */
   public static Noted toValue(Conversion conversion, Value earlier, Object state) {
     Map<Value, Sorting> marks = new IdentityHashMap<>(2);
     Value value = ThreadScope.with(MARKS, marks, () -> conversion.toValueAfter(earlier, state));
     if (marks.isEmpty()) {
-      return new Noted(value, NONE, Map.of());
+      return new Noted(value, NONE);
     }
     SortedParts sorted = new SortedParts(new ArrayList<>(), new ArrayList<>());
     walk(value, 0, (part, place) -> {
       if (marks.containsKey(part)) {
-        (marks.get(part).isNatural() ? sorted.natural : sorted.compared).add(place);
+        (marks.get(part) == Sorting.NATURAL ? sorted.natural : sorted.compared).add(place);
       }
     });
-    return new Noted(value, sorted, marks);
+    return new Noted(value, sorted);
   }
 
-  /** @param known as noted when this very value was written; empty if it comes from the journal */
-  public Object toJava(Function<Value, Object> conversion, Value state, Map<Value, Sorting> known,
-      Strictness strictness) {
+  public Object toJava(Function<Value, Object> conversion, Value state) {
     if (!equals(NONE)) {
       List<Value> parts = new ArrayList<>();
       walk(state, 0, (part, place) -> parts.add(part));
       try {
         Map<Value, Sorting> marks = new IdentityHashMap<>();
-        natural.forEach(place -> marks.put(parts.get(place), new Sorting(true, null, strictness)));
-        compared.stream().map(parts::get).forEach(part -> marks.put(part,
-            new Sorting(false, !known.isEmpty() && known.containsKey(part) ? known.get(part).comparator : null,
-                strictness)));
+        natural.forEach(place -> marks.put(parts.get(place), Sorting.NATURAL));
+        compared.forEach(place -> marks.put(parts.get(place), Sorting.COMPARED));
         return ThreadScope.with(MARKS, marks, () -> conversion.apply(state));
       } catch (RuntimeException unsorted) { // a later class may have keys without an order, and the state must open
         return conversion.apply(state);
@@ -162,10 +138,9 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     boolean isSorted = items instanceof SortedMap || items instanceof SortedSet || hadComparator(items);
     Map<Value, Sorting> marks = isSorted ? MARKS.get() : null;
     if (marks != null) {
-      Comparator<?> order = items instanceof ComparedMap<?, ?> map ? map.sorting.comparator
-          : items instanceof ComparedSet<?> set ? set.sorting.comparator : comparatorOf(items);
+      Comparator<?> order = comparatorOf(items);
       if (order != String.CASE_INSENSITIVE_ORDER && !(order instanceof Collator)) { // these also change what is found
-        marks.put(value, new Sorting(order == null && !hadComparator(items), order, null));
+        marks.put(value, order == null && !hadComparator(items) ? Sorting.NATURAL : Sorting.COMPARED);
       }
     }
     return value;
@@ -190,9 +165,9 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
       return made;
     }
     Object sorted = made instanceof LinkedHashMap<?, ?> map
-        ? sorting.isNatural ? new TreeMap<>(map) : new ComparedMap<>(map, sorting)
+        ? sorting == Sorting.NATURAL ? new TreeMap<>(map) : new ComparedMap<>(map)
         : made instanceof LinkedHashSet<?> set
-            ? sorting.isNatural ? new TreeSet<>(set) : new ComparedSet<>(set, sorting) : made;
+            ? sorting == Sorting.NATURAL ? new TreeSet<>(set) : new ComparedSet<>(set) : made;
     return declared.isInstance(sorted) ? sorted : made;
   }
 
@@ -218,12 +193,18 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
         : items instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
   }
 
-  private static final class ComparedMap<K, V> extends AbstractMap<K, V> {
-    private final Sorting sorting;
-    private Map<K, V> entries;
+  private static void requireMember(boolean isMember) {
+    if (!isMember) {
+      throw new IllegalStateException("a map or set of the state had a comparator, which is not stored, so it cannot "
+          + "sort a new member; copy it into a new sorted one and give that to setState(), or let the record's "
+          + "constructor build it");
+    }
+  }
 
-    ComparedMap(Map<K, V> entries, Sorting sorting) {
-      this.sorting = sorting;
+  private static final class ComparedMap<K, V> extends AbstractMap<K, V> {
+    private final Map<K, V> entries;
+
+    ComparedMap(Map<K, V> entries) {
       this.entries = entries;
     }
 
@@ -244,22 +225,15 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
     @Override
     public V put(K key, V value) {
-      Comparator<K> order = entries instanceof TreeMap || containsKey(key) ? null : sorting.forNewMember();
-      if (order != null) {
-        Map<K, V> sorted = new TreeMap<>(order);
-        sorted.putAll(entries);
-        entries = sorted;
-      }
+      requireMember(containsKey(key));
       return entries.put(key, value);
     }
   }
 
   private static final class ComparedSet<E> extends AbstractSet<E> {
-    private final Sorting sorting;
-    private Set<E> members;
+    private final Set<E> members;
 
-    ComparedSet(Set<E> members, Sorting sorting) {
-      this.sorting = sorting;
+    ComparedSet(Set<E> members) {
       this.members = members;
     }
 
@@ -280,13 +254,8 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
     @Override
     public boolean add(E member) {
-      Comparator<E> order = members instanceof TreeSet || contains(member) ? null : sorting.forNewMember();
-      if (order != null) {
-        Set<E> sorted = new TreeSet<>(order);
-        sorted.addAll(members);
-        members = sorted;
-      }
-      return members.add(member);
+      requireMember(contains(member));
+      return false;
     }
   }
 }

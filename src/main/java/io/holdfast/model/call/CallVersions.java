@@ -11,8 +11,8 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Type;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Parameter;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -67,7 +66,7 @@ public final class CallVersions {
    * @param known the schemas that the class has had
    * @throws BadArguments to decline
    */
-  public Arguments arguments(Arguments stored, boolean hasWaited, Strictness strictness, List<ClassSchema> known) {
+  public Arguments arguments(Arguments stored, boolean hasWaited, Warnings warnings, List<ClassSchema> known) {
     parameters();
     List<Value> written = hasWaited && names.size() == parameters.all().size() ? ParameterNames.of(stored) : null;
     Arguments given = hasWaited ? ParameterNames.strip(stored) : stored;
@@ -75,12 +74,7 @@ public final class CallVersions {
       return given;
     }
     ReadFor purpose = !hasWaited ? ReadFor.CALL : given == stored ? ReadFor.UNNAMED_CALL : ReadFor.WAITING_CALL;
-    ReadPolicy reader = new ReadPolicy(purpose, strictness, ReadPolicy.among(known, this::parametersIn));
-    if (written != null && !strictness.isStrict() && isOfAnotherInterface(written, reader, known)) {
-      strictness.warn("The arguments of a message to " + operation.name() + " were matched by position, because no "
-          + "version of the class has had their names. Give the parameters the same names in the sender's interface");
-      written = null;
-    }
+    ReadPolicy reader = ReadPolicy.of(purpose, warnings, known, this::parametersIn);
     try {
       return read(given, written, reader);
     } catch (IllegalArgumentException unfit) {
@@ -106,14 +100,6 @@ public final class CallVersions {
     return Arguments.named(reader.arguments(operation.name(), new DictValue(named), written, parameters));
   }
 
-  /** A sender may have its own copy of an actor's interface, whose names meant nothing in version 0.4. */
-  private boolean isOfAnotherInterface(List<Value> written, ReadPolicy reader, List<ClassSchema> known) {
-    return written.size() <= names.size()
-        && !IntStream.range(0, written.size()).allMatch(i -> written.get(i).equals(parameters.all().get(i).name()))
-        && known.stream().anyMatch(each -> each.operations().containsKey(operation.name()))
-        && !reader.others().haveOrder(written);
-  }
-
   private boolean needsNoReading(Arguments given, List<Value> written) {
     List<Field> own = parameters.all();
     boolean fits = given.size() == own.size() && given.positionalCount() == own.size();
@@ -130,14 +116,13 @@ public final class CallVersions {
   }
 
   /** The values of a dict or a queue are read as in every release, unless their classes have marks for versions. */
-  public Value result(Value value, Strictness strictness) {
+  public Value result(Value value) {
     if (result == null) {
       JavaSchemas schemas = new JavaSchemas();
       Type own = schemas.schemaOf(operation.resolve(OperationModel.resultType(operation.method())));
       result = isDeclaredByUser || schemas.hasMarks() ? own : Type.ANYTHING;
     }
     return result.isLeaf() ? value
-        : new ReadPolicy(isDeclaredByUser ? ReadFor.RESULT : ReadFor.COMPLETION, strictness, List::of)
-            .read(value, result);
+        : new ReadPolicy(isDeclaredByUser ? ReadFor.RESULT : ReadFor.COMPLETION, List::of).read(value, result);
   }
 }

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.schema.Strictness;
 import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -37,14 +36,8 @@ public final class TypedProxies {
 
   /** @param calls gets each operation with its arguments; its answer is converted to what the method returns */
   public static Object of(TypeModel model, BiFunction<OperationModel, Arguments, Future<Value>> calls) {
-    return of(model, Strictness.of(model.declaration()), calls);
-  }
-
-  /** The same for a sender that has its own strictness. */
-  public static Object of(TypeModel model, Strictness sender,
-      BiFunction<OperationModel, Arguments, Future<Value>> calls) {
     return withObjects(model, (operation, arguments) ->
-        calls.apply(operation, values(model, operation, arguments, sender)).map(operation::resultObject));
+        calls.apply(operation, values(model, operation, arguments)).map(operation::resultObject));
   }
 
   /** The same without conversions. */
@@ -72,9 +65,9 @@ public final class TypedProxies {
   }
 
   /** @throws BadArguments if one has no value */
-  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments, Strictness sender) {
+  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments) {
     try {
-      return operation.arguments(arguments, sender);
+      return operation.arguments(arguments);
     } catch (IllegalArgumentException e) {
       throw new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage());
     }

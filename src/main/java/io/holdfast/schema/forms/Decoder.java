@@ -45,8 +45,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads words and JSON into the values that a type declares. HTTP, the shell, the dashboard, conditions and edits all
- * use it. If what a person has typed does not fit, it is refused with the right form, as {@link BadArguments}. But a
- * class that is not strict may take more than it declares, so it gets such input unchanged, and decides itself.
+ * use it. If what a person has typed does not fit, it is refused with the right form, as {@link BadArguments}. If no
+ * class describes it, such input is passed on unchanged.
  */
 @ApiStatus.Internal
 public final class Decoder extends Walk {
@@ -56,23 +56,23 @@ public final class Decoder extends Walk {
   private static final Set<String> NOTHING = Set.of("None", "none", "NULL", "Null", "nil");
 
   private final ExactJson json;
-  private final boolean isStrict;
+  private final boolean hasClass;
   private final boolean isOfPerson;
   private final boolean isPlain;
   private String doubt;
   private Value replaced; // this and the next are those of the whole value
   private String name;
 
-  private Decoder(ExactJson json, boolean isStrict, boolean isOfPerson, boolean isPlain) {
+  private Decoder(ExactJson json, boolean hasClass, boolean isOfPerson, boolean isPlain) {
     this.json = json;
-    this.isStrict = isStrict;
+    this.hasClass = hasClass;
     this.isOfPerson = isOfPerson;
     this.isPlain = isPlain;
   }
 
   /** For what a person has typed. Takes null if there is no class. */
   public static Decoder ofPerson(ExactJson json, ClassSchema schema) {
-    return new Decoder(json, schema != null && schema.isStrict(), true, false);
+    return new Decoder(json, schema != null, true, false);
   }
 
   /** For the JSON of a program. It only gives decimals their digits, and refuses nothing. */
@@ -82,7 +82,7 @@ public final class Decoder extends Walk {
 
   /** Returns the same for {@link UntaggedJson}, where the type says what the tags would have said. */
   public Decoder withoutTags() {
-    return new Decoder(json, isStrict, isOfPerson, true);
+    return new Decoder(json, hasClass, isOfPerson, true);
   }
 
   /** Says what is wrong with the first input that did not fit and was passed on. */
@@ -141,7 +141,7 @@ public final class Decoder extends Walk {
     } else if (isJson(word, type) || type == Type.ANYTHING || type instanceof Union) {
       return value(untyped.apply(word), type, before, path);
     } else if (isCounted(type) && DIGITS.matcher(word).matches()) {
-      return counted(Value.of(Long.parseLong(word)), type, null, isStrict);
+      return counted(Value.of(Long.parseLong(word)), type, null, hasClass);
     }
     Value read = convert(Value.of(word), type, before);
     return read == null ? unfit(untyped.apply(word), Value.of(word), type, null)
@@ -209,7 +209,7 @@ public final class Decoder extends Walk {
   private Value member(Value given, Union union, Place at) {
     if (!(union.memberOf(given) instanceof Type.Single member)) {
       return !takesText(union) ? unfit(given, given, union, at)
-          : !isStrict || union.members().contains(Type.ANYTHING) ? given
+          : !hasClass || union.members().contains(Type.ANYTHING) ? given
           : Objects.requireNonNullElse(convert(given, Scalar.TEXT, null), given);
     }
     Value read = single(given, member, at);
@@ -348,7 +348,7 @@ public final class Decoder extends Walk {
     if (isOfPerson) {
       String why = (path(at).isEmpty() ? "the value" : "'" + HoldfastException.shortened(path(at)) + "'") + " takes "
           + form(type) + ", not " + HoldfastException.shortened(typed.toString());
-      if (!isGuessed() && (isStrict || type.kind() == ScalarKind.FLAG || isCounted(type))) {
+      if (!isGuessed() && (hasClass || type.kind() == ScalarKind.FLAG || isCounted(type))) {
         throw new BadArguments(why);
       }
       doubt = doubt == null ? why : doubt;

@@ -179,9 +179,9 @@ public final class Encoder extends Walk {
     if (field != null || owner.isBean()) { // A subclass of a bean has added its further fields.
       return field != null && !field.isHidden();
     }
-    // A method of a strict Python class may return a dict with any keys. But if a field is missing, the key may be its
+    // A method of a Python class may return a dict with any keys. But if a field is missing, the key may be its
     // name in another version, or an alias that only pydantic knows.
-    return !owner.isOfStrictPython() || owner.keepsUnknown() && owner.inModel() || purpose == Shown.STORED
+    return !owner.isOfPython() || owner.keepsUnknown() && owner.inModel() || purpose == Shown.STORED
         || fields.computes(name) || owner.otherNames().contains(name)
         || fields.all().stream().anyMatch(each -> !each.isHidden()
             && (each.mustBeGiven() || within == Within.JSON_OF_MODEL && !each.mayBeOmitted())

@@ -81,7 +81,7 @@ class LateKeyClassTest {
 
     @Override
     public Future<Void> report(long more) {
-      send(MeterView.class, "a", meter -> meter.add(more));
+      send(MeterView.class, "a", MeterView::add, more);
       return Future.succeededFuture();
     }
   }

@@ -35,13 +35,12 @@ class StatePathTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      customer.visits | true  | {"customer": {"vip": true, "visits": 1}}
-      lines.milk      | true  | {"customer": {"vip": true}, "lines": {"tea": 2, "milk": 1}}
-      lines.milk      | false | {"customer": {"vip": true, "visits": 0}, "lines": {"tea": 2, "milk": 1}}
+      customer.visits | {"customer": {"vip": true, "visits": 1}}
+      lines.milk      | {"customer": {"vip": true}, "lines": {"tea": 2, "milk": 1}}
       """)
-  void anAddedPartLeavesTheOtherFieldsOfAStrictClassUnset(String text, boolean isStrict, String wanted) {
+  void anAddedPartLeavesTheOtherFieldsUnset(String text, String wanted) {
     StatePath path = StatePath.of(Value.of(text));
-    DictValue state = path.prepared(dict("{\"customer\": {\"gold\": true}}"), STATE, List::of, isStrict);
+    DictValue state = path.prepared(dict("{\"customer\": {\"gold\": true}}"), STATE, List::of);
     assertThat(path.with(state, Value.of(1), STATE)).isEqualTo(dict(wanted));
   }
 }

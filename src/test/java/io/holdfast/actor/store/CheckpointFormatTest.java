@@ -9,7 +9,6 @@ import io.holdfast.actor.Entries;
 import io.holdfast.actor.Index;
 import io.holdfast.actor.Purchase.Bought;
 import io.holdfast.actor.SlowDisk;
-import io.holdfast.actor.Strict;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
@@ -57,7 +56,6 @@ class CheckpointFormatTest {
   private Path directory;
   private Path journal;
 
-  @Strict
   @SharedType("specimen")
   @StateVersion(1)
   @Index({"customer", "placed", "total"})

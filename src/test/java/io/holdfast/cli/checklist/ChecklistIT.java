@@ -120,7 +120,7 @@ class ChecklistIT {
     List<String> starts = page.commands("serve", 2);
     final CommandRun host = ready(starts.get(0));
     CommandRun itsWorker = ready(starts.get(1));
-    assertThat(shell.run(page.commands("types"))).contains("cart\ttrue", "stock\ttrue");
+    assertThat(shell.run(page.commands("types"))).contains("cart", "stock");
     assertThat(shell.run(page.commands("top"))).contains(CALM);
     shell.stop(itsWorker);
     shell.stop(host);

@@ -26,7 +26,6 @@ final class ChecklistShop {
         Future<Long> add(long count);
       }
 
-      @Strict
       @StateVersion(VERSION)
       public class CartActor extends Actor<CartActor.State> implements Cart, Downgrade<CartActor.State> {
         public record State(long items) {}
@@ -58,7 +57,7 @@ final class ChecklistShop {
           return count
 
 
-      class Stock(holdfast.Actor, type="stock", version=VERSION, strict=True):
+      class Stock(holdfast.Actor, type="stock", version=VERSION):
           items: int = 0
 
           @classmethod

@@ -13,7 +13,6 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.EntryModel;
-import io.holdfast.schema.Strictness;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
@@ -143,7 +142,7 @@ class KeptFieldsTest extends WithHost {
     Bank bank = new Bank(JavaValues.toJava(WITH_PIN, Account.class));
     map("new-accounts", Account.class).put("k", bank.account());
     assertThat(map("new-accounts", Value.class).get("k")).isEqualTo(DictValue.of("owner", DictValue.of("name", "Ann")));
-    StateModel strict = StateModel.ofActor(Bank.class, Bank.class, Strictness.ALWAYS);
+    StateModel strict = StateModel.ofActor(Bank.class, Bank.class);
     assertThat(List.of(strict.requireStorable(strict.write(() -> bank, strict.write(() -> new Bank(null)))).parts(),
         StateModel.toValue(bank), EntryModel.of(Bank.class).toValue(bank), new RecordShape(Bank.class).toValue(bank)))
         .allMatch(DictValue.of("account", WITH_PIN)::equals);

@@ -1,6 +1,10 @@
 package io.holdfast.client.plain;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
+import io.holdfast.actor.MethodRef.Request0;
+import io.holdfast.actor.MethodRef.Request1;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -8,6 +12,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A class that has a method for each operation of every object, with its views and those who call it. */
@@ -167,6 +172,17 @@ final class Parcels {
   }
 
   public static class CourierActor extends Actor<CourierActor.State> implements Courier {
+    private static final Map<String, Call0<ParcelView>> BARE = Map.of("batch", ParcelView::batch,
+        "changeOptions", ParcelView::changeOptions, "describe", ParcelView::describe, "drop", ParcelView::drop,
+        "facts", ParcelView::facts, "neverExpire", ParcelView::neverExpire, "who", ParcelView::who);
+    private static final Map<String, Call1<ParcelView, Long>> WITH_NUMBER = Map.of("cancel", ParcelView::cancel,
+        "expireAfter", ParcelView::expireAfter, "putBack", ParcelView::putBack);
+    private static final Map<String, Request0<ParcelView, String>> ASKED_BARE = Map.of("batch", ParcelView::batch,
+        "changeOptions", ParcelView::changeOptions, "describe", ParcelView::describe, "drop", ParcelView::drop,
+        "facts", ParcelView::facts, "neverExpire", ParcelView::neverExpire, "who", ParcelView::who);
+    private static final Map<String, Request1<ParcelView, Long, String>> ASKED_WITH_NUMBER = Map.of(
+        "cancel", ParcelView::cancel, "expireAfter", ParcelView::expireAfter, "putBack", ParcelView::putBack);
+
     public record State(String answer) {}
 
     @Override
@@ -176,13 +192,18 @@ final class Parcels {
 
     @Override
     public Future<Void> tell(String key, String method) {
-      send(KeyedParcel.class, key, parcel -> callLater(parcel, method));
+      if (WITH_NUMBER.containsKey(method)) {
+        send(KeyedParcel.class, key, WITH_NUMBER.get(method), 1L);
+      } else {
+        send(KeyedParcel.class, key, BARE.get(method));
+      }
       return Future.succeededFuture();
     }
 
     @Override
     public Future<Void> order(String key, String method) {
-      request(KeyedParcel.class, key, parcel -> callLater(parcel, method)).then(Courier::heard);
+      (WITH_NUMBER.containsKey(method) ? request(KeyedParcel.class, key, ASKED_WITH_NUMBER.get(method), 1L)
+          : request(KeyedParcel.class, key, ASKED_BARE.get(method))).then(Courier::heard);
       return Future.succeededFuture();
     }
 

@@ -1,12 +1,10 @@
 package shop;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-@Strict
 public class CartActor extends Actor<CartActor.State> implements Cart {
   private static final Logger log = LoggerFactory.getLogger(CartActor.class);
 

@@ -74,7 +74,7 @@ public final class AnnotatedRecord implements Conversion {
     } catch (IllegalArgumentException | IllegalStateException contradictory) {
       refusal = String.valueOf(contradictory.getMessage());
       entries.clear();
-      warn("The annotations of " + name + " are ignored, and a class that is marked @Strict is refused: " + refusal);
+      warn("The annotations of " + name + " are ignored, and a state that has it is refused: " + refusal);
     }
   }
 

@@ -32,7 +32,7 @@ public final class CallSchemas extends JavaSchemas {
   /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
   public ClassSchema ofActor(TypeModel type, StateModel state, Map<String, Class<?>> entries, List<String> asStored) {
     Map<Value, Value> described = new LinkedHashMap<>();
-    DictValue head = DictValue.of("version", state.version(), "strict", state.strictness().isStrict(),
+    DictValue head = DictValue.of("version", state.version(), "strict", true,
         "state", describeState(state.record()), "operations", calls(type));
     new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
     Map<String, Long> claims = ReadersClasses.claimsOf(type.name(),

@@ -9,13 +9,13 @@ import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
-import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Union;
+import io.holdfast.schema.Warnings;
+import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -30,6 +30,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record TypedReads(ClassSchema running, List<ClassSchema> known) {
   public static final TypedReads WITHOUT_CLASS = new TypedReads(null, List.of());
+  private static final ClassValue<Warnings> WARNINGS = new PerClass<>(type -> new Warnings());
 
   /** False for a {@code Map}, a {@code Value} and the like, which take what is stored. */
   public static boolean hasFields(Class<?> type) {
@@ -41,11 +42,6 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
   public TypedReads in(long version) {
     return running == null || running.version() == version ? this : new TypedReads(known.stream()
         .filter(each -> each.version() == version).reduce((earlier, later) -> later).orElse(null), known);
-  }
-
-  /** A program may convert the earlier records of a class that is not strict itself, unless it has a mark. */
-  public boolean prefersStored(ReadersClasses reader) {
-    return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked();
   }
 
   /** Whether a state of this version is the fields of a plain class, with their Java names and their wrappers. */
@@ -79,23 +75,14 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     Supplier<List<Type>> versions = ReadPolicy.among(known, place);
     Type own = JavaSchemas.of(type);
     Type ofClass = running == null ? null : place.apply(running);
-    Strictness strictness = running != null && running.isStrict() || isOfFields(version) ? Strictness.ALWAYS
-        : Strictness.around(type);
     Value seen = stored;
     if (ofClass != null && version == running.version()) {
       seen = ofClass.fields().names().equals(own.fields().names()) ? stored
-          : new ReadPolicy(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
+          : new ReadPolicy(ReadFor.SEARCH, versions).read(stored, ofClass);
     } else if (ofClass != null && version < running.version() && !asksForOldForm(stored, own, ofClass)) {
-      String why = "its class has version " + running.version() + ", and has not upgraded it yet";
-      if (stored instanceof DictValue dict && own.fields().components().stream().filter(each -> !each.mayBeOmitted())
-          .filter(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)
-          .map(each -> Objects.requireNonNullElse(ofClass.fields().get(each.name()), each))
-          .anyMatch(missing -> running.mayHaveMoved(missing, version, known, place))) {
-        throw new IllegalArgumentException(why);
-      }
-      strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why
-          + ". Run 'holdfast migrate'", () -> new IllegalArgumentException(why));
+      throw new IllegalArgumentException("its class has version " + running.version()
+          + ", and has not upgraded it yet");
     }
-    return new ReadPolicy(ReadFor.TYPED_READ, strictness, versions).read(seen, own);
+    return ReadPolicy.of(ReadFor.TYPED_READ, WARNINGS.get(type), known, place).read(seen, own);
   }
 }
