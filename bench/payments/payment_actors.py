@@ -11,14 +11,14 @@ class Line:
     note: str
 
 
-class Merchant(holdfast.Actor, type="merchant", strict=True):
+class Merchant(holdfast.Actor, type="merchant"):
     cents: int = 0
 
     def credit(self, cents: int) -> None:
         self.cents += cents
 
 
-class Account(holdfast.Actor, type="account", strict=True):
+class Account(holdfast.Actor, type="account"):
     spent: int = 0
     lines: int = 0
     ledger: holdfast.Entries[int, Line]

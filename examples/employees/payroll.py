@@ -4,7 +4,7 @@ import holdfast
 from staff import NoBudget
 
 
-class Company(holdfast.Actor, type="company", version=1, strict=True):
+class Company(holdfast.Actor, type="company", version=1):
     """Adds up what all raises cost."""
 
     cost: int = 0
@@ -18,7 +18,7 @@ class Company(holdfast.Actor, type="company", version=1, strict=True):
         return self.cost
 
 
-class Employee(holdfast.Actor, type="employee", version=1, strict=True, refusals=[NoBudget, ValueError]):
+class Employee(holdfast.Actor, type="employee", version=1, refusals=[NoBudget, ValueError]):
     """Somebody who works here. The key is the name."""
 
     salary: int = 50_000

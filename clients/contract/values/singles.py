@@ -78,7 +78,7 @@ class Plan(BaseModel):
     pause: timedelta = timedelta(0)
     seats: dict[int, int] = {}
 
-class python_singles(holdfast.Actor, type="python_singles", strict=True):
+class python_singles(holdfast.Actor, type="python_singles"):
     terms: Optional[Terms] = None
     means: dict[str, Union[Card, Refund]] = {}
 

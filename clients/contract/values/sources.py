@@ -103,7 +103,7 @@ SAMPLES["$type"] = dict($values)
 class ${type}_values:
     $attributes
 
-class $type(holdfast.Actor, type="$type", strict=True):
+class $type(holdfast.Actor, type="$type"):
     $attributes
 
     def see(self, $parameters) -> str:

@@ -24,7 +24,7 @@ def actor_at(type: Any, key: Key) -> Reference:
     """The reference to an actor. It has no incarnation, because it means the name. @param type: text, or a class"""
     if is_actor_class(type):
         if not type._type:
-            raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…", strict=True)'
+            raise TypeError('%s has no type; write class %s(holdfast.Actor, type="…")'
                             % ((type.__name__,) * 2))
         type = type._type
     if not isinstance(type, str) or not type or "/" in type:

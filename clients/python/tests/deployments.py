@@ -21,17 +21,14 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 from typing import *
-STRICT = %s
 """
 TAKER = """
-class Shop(holdfast.Actor, type="deployed", strict=STRICT):
+class Shop(holdfast.Actor, type="deployed"):
     def take(self, lines: list[Line]): ...
 """
 
 
 class DeployingCase(unittest.TestCase):
-    strict = True
-
     def setUp(self) -> None:
         for registry in actor_names.defined, actor_names.defined_tasks:  # or later private hosts would run these
             patch = mock.patch.dict(registry, clear=True)
@@ -40,7 +37,7 @@ class DeployingCase(unittest.TestCase):
         self.addCleanup(sys.modules.pop, "shop", None)
 
     def source(self, *parts: str) -> str:
-        return HEAD % self.strict + "\n".join(map(textwrap.dedent, parts))
+        return HEAD + "\n".join(map(textwrap.dedent, parts))
 
     def load(self, *parts: str) -> Any:
         actor_names.defined_tasks.clear()

@@ -3,19 +3,25 @@ import secrets
 import types
 import unittest
 from typing import Any
+from unittest import mock
 
 import holdfast
+from holdfast.actors.kit import kit_schemas
+from holdfast.actors.schemas import schema_of
 
 from .host import starts_hosts
 
 
-def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None, strict: bool = False) -> Any:
+def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -> Any:
     """A class of actors with the attribute `value`."""
     def keep(self: Any, value: hint) -> None:
         self.value = value
 
     def kept(self: Any) -> hint:
         return self.value
+
+    def load(self: Any) -> None:
+        """Only reads and writes the state."""
 
     def store(self: Any) -> None:
         self.value = stored
@@ -31,9 +37,8 @@ def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None, s
         self.send(done).set()
 
     members = {"__annotations__": {"value": hint}, "__module__": __name__, "value": default,
-               **{each.__name__: each for each in (keep, kept, store, pass_on, wait, end)}}
-    return types.new_class("Holder", (holdfast.Actor,),
-                           {"type": name or "holder_" + secrets.token_hex(8), "strict": strict},
+               **{each.__name__: each for each in (keep, kept, load, store, pass_on, wait, end)}}
+    return types.new_class("Holder", (holdfast.Actor,), {"type": name or "holder_" + secrets.token_hex(8)},
                            lambda own: own.update(members))
 
 
@@ -66,11 +71,10 @@ class HolderCase(unittest.TestCase):
             for value in values:
                 with self.subTest(hint=hint, value=value):
                     name = "done-" + secrets.token_hex(8)
-                    for each in kind, holder(hint, strict=True):
-                        kit = holdfast.ActorKit(each, "first")
-                        kit.actor.keep(value)
-                        kit.actor.pass_on(name)
-                        self.assert_same(value, kit.advance(0).other(each, "second").kept())
+                    kit = holdfast.ActorKit(kind, "first")
+                    kit.actor.keep(value)
+                    kit.actor.pass_on(name)
+                    self.assert_same(value, kit.advance(0).other(kind, "second").kept())
                     done = m.named(name, ttl=60).Event()
                     m.actor(kind, "first").keep(value)
                     m.actor(kind, "first").pass_on(name)
@@ -89,8 +93,9 @@ class HolderCase(unittest.TestCase):
         return str(caught.exception)
 
     def after_change(self, before: Any, value: Any, after: Any) -> Any:
-        """The stored value, when the attribute has got another annotation."""
-        kit = holdfast.ActorKit(holder(before, name="changed", stored=value), 1)
-        kit.actor.store()
-        kit.restart(holder(after, name="changed")).actor.kept()
-        return kit.state.value
+        """The stored value, when the attribute of a class that was lenient has got another annotation."""
+        with mock.patch.object(kit_schemas, "schema_of", lambda kind: dict(schema_of(kind), strict=False)):
+            kit = holdfast.ActorKit(holder(before, name="changed", stored=value), 1)
+            kit.actor.store()
+            kit.restart(holder(after, name="changed")).actor.load()
+            return kit.state.value

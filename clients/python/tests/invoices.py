@@ -142,7 +142,7 @@ METHODS = {its: method for name, (hint, value, _) in {**CASES, **ONLY_RESULTS}.i
            for its, method in methods_of(name, hint, value).items()}
 
 
-class Invoice(holdfast.Actor, type="invoice", strict=True):
+class Invoice(holdfast.Actor, type="invoice"):
     locals().update(METHODS)
     last: Optional[Remembering] = None
 

@@ -59,7 +59,7 @@ class Overdrawn(Exception):
         self.missing, self.lock = missing, threading.Lock()
 
 
-class Ledger(holdfast.Actor, type="ledger", strict=True):
+class Ledger(holdfast.Actor, type="ledger"):
     lines: dict[uuid.UUID, list[Line]] = {}
     anything: Any = None
 

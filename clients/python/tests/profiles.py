@@ -149,7 +149,7 @@ def returning(hint: Any, value: Any) -> Any:
 METHODS = {"get_" + name: returning(hint, value) for name, (hint, value, _) in CASES.items()}
 
 
-class Profile(holdfast.Actor, type="profile", strict=True):
+class Profile(holdfast.Actor, type="profile"):
     locals().update(METHODS)
     owner: Optional[Checked] = None
     guests: holdfast.Entries[int, Checked]
@@ -162,7 +162,3 @@ class Profile(holdfast.Actor, type="profile", strict=True):
 
     def refuse(self) -> None:
         raise having(ValueError("no entry"), "user", User(name="ann"))
-
-
-class Lenient(holdfast.Actor, type="lenient"):
-    locals().update(METHODS)

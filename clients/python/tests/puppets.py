@@ -74,7 +74,7 @@ OPTIONS: dict[str, dict[str, Any]] = {
 TASKS: dict[str, Any] = {}
 
 
-class Puppet(holdfast.Actor, type="puppet", strict=True):
+class Puppet(holdfast.Actor, type="puppet"):
     notes: list[Any] = []
     numbers: holdfast.Entries[int, Any]
     texts: holdfast.Entries[str, Any]

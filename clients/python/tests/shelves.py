@@ -18,7 +18,7 @@ class Book:
     notes: list[int] = dataclasses.field(default_factory=list)
 
 
-class Shelf(holdfast.Actor, type="shelf", changes_to="shelf-changes", strict=True):
+class Shelf(holdfast.Actor, type="shelf", changes_to="shelf-changes"):
     books: holdfast.Entries[int, Book]
     named: holdfast.Entries[str, Book]
     other: holdfast.Entries[int, Any]

@@ -80,7 +80,7 @@ def work(value: HINT) -> None:
 def produce() -> HINT:
     return got.pop()
 
-class Shop(holdfast.Actor, type="deployed", strict=STRICT):
+class Shop(holdfast.Actor, type="deployed"):
     def take(self, value: HINT):
         got.append(value)
 
@@ -98,42 +98,37 @@ REFUSED, SAME = "refused", "same"
 
 
 class Case(NamedTuple):
-    """Expressions. `strict` is what a strict class gets, and `lenient` what any other class gets."""
+    """Expressions."""
 
     hint: str
     given: str
-    strict: str
-    lenient: str
-    warns: bool = False
+    wanted: str
     path: str = ""
 
 
 def cases(hint: str, right: Tuple[str, ...] = (), converted: Tuple[Tuple[str, str], ...] = (),
-          loose: Tuple[str, ...] = (), wrong: Tuple[str, ...] = (), path: str = "") -> Iterator[Case]:
-    """@param loose: what version 0.4 let pass"""
-    yield from (Case(hint, each, SAME, SAME) for each in right)
-    yield from (Case(hint, given, value, value) for given, value in converted)
-    yield from (Case(hint, each, REFUSED, SAME, True, path) for each in loose)
-    yield from (Case(hint, each, REFUSED, REFUSED, False, path) for each in wrong)
+          wrong: Tuple[str, ...] = (), path: str = "") -> Iterator[Case]:
+    yield from (Case(hint, each, SAME) for each in right)
+    yield from (Case(hint, given, value) for given, value in converted)
+    yield from (Case(hint, each, REFUSED, path) for each in wrong)
 
 
 CASES = [
-    *cases("bool", ("True", "False"), loose=("0", "1", "'yes'", "''", "{}"),
-           wrong=("{'approved': False}", "[False]")),
-    *(Case("bool", no, REFUSED, "False", True) for no in ("'False'", "'no'", "'0'", "'Off'")),
-    Case("bool", "'true'", REFUSED, "True", True),
-    *cases("int", ("5000", "2 ** 70"), loose=("'5000'", "1.5", "True", "1e300", "[1]")),
-    Case("int", "5.0", "5", SAME, True),
-    *cases("float", ("1.5",), loose=("'1.5'", "False")), Case("float", "5", "5.0", SAME),
-    *cases("str", ("'5'",), loose=("5", "True", "b'a'")),
-    *cases("bytes", ("b'a'",), loose=("'a'",)),
+    *cases("bool", ("True", "False"), wrong=("0", "1", "'yes'", "''", "{}", "{'approved': False}", "[False]")),
+    *(Case("bool", no, REFUSED) for no in ("'False'", "'no'", "'0'", "'Off'")),
+    Case("bool", "'true'", REFUSED),
+    *cases("int", ("5000", "2 ** 70"), wrong=("'5000'", "1.5", "True", "1e300", "[1]")),
+    Case("int", "5.0", "5"),
+    *cases("float", ("1.5",), wrong=("'1.5'", "False")), Case("float", "5", "5.0"),
+    *cases("str", ("'5'",), wrong=("5", "True", "b'a'")),
+    *cases("bytes", ("b'a'",), wrong=("'a'",)),
     *cases("Decimal", ("Decimal('1.10')",), (("'1.10'", "Decimal('1.10')"), ("2", "Decimal(2)")),
            wrong=("'19,90'", "True", "{}")),
-    Case("Decimal", "'NaN'", REFUSED, "Decimal('NaN')"),
-    *(Case("Decimal", "Decimal('%s')" % each, REFUSED, SAME) for each in ("NaN", "Infinity", "-Infinity")),
+    Case("Decimal", "'NaN'", REFUSED),
+    *(Case("Decimal", "Decimal('%s')" % each, REFUSED) for each in ("NaN", "Infinity", "-Infinity")),
     *cases("UUID", ("UUID(int=1)",), (("'0' * 32", "UUID(int=0)"),), wrong=("'7'", "7")),
-    *cases("date", ("date(2026, 1, 2)",), (("'2026-01-02'", "date(2026, 1, 2)"),), ("datetime(2026, 1, 2, 3)",),
-           ("'15.12.2026'", "1900000000000")),
+    *cases("date", ("date(2026, 1, 2)",), (("'2026-01-02'", "date(2026, 1, 2)"),),
+           ("datetime(2026, 1, 2, 3)", "'15.12.2026'", "1900000000000")),
     *cases("datetime", ("datetime(2026, 1, 2)",),
            (("'2026-01-02T00:00:00Z'", "datetime(2026, 1, 2, tzinfo=timezone.utc)"),), wrong=("'soon'", "5")),
     *cases("time", ("time(9, 30)",), (("'09:30'", "time(9, 30)"),), wrong=("'half past'", "930")),
@@ -142,29 +137,28 @@ CASES = [
            wrong=("'30'", "'PT'", "'P999999999DT99H'")),
     *cases("PurePosixPath", (), (("'a/b'", "PurePosixPath('a/b')"),), ("5",)),
     *cases("Size", ("Size.BIG",), (("1", "Size.BIG"), ("'BIG'", "Size.BIG")), wrong=("2", "'huge'")),
-    Case("Size", "True", REFUSED, "Size.BIG", True),
-    *cases("Literal['a', 1]", ("'a'", "1"), loose=("'b'", "True")),
-    *cases("list[int]", ("[1]",), loose=("'12'", "{'a': 1}")), *cases("list[int]", loose=("[1, '2']",), path=".1"),
+    Case("Size", "True", REFUSED),
+    *cases("Literal['a', 1]", ("'a'", "1"), wrong=("'b'", "True")),
+    *cases("list[int]", ("[1]",), wrong=("'12'", "{'a': 1}")), *cases("list[int]", wrong=("[1, '2']",), path=".1"),
     *cases("tuple[int, str]", ("(1, 'a')",), (("[1, 'a']", "(1, 'a')"),), ("(1,)",)),
     *cases("set[int]", ("{1}",), (("[1]", "{1}"),), ("1",)),
-    *cases("dict[int, str]", ("{7: 'a'}",), loose=("{'seven': 'a'}", "{'07': 'a'}"), path=".*"),
-    Case("dict[int, str]", "{'-7': 'a'}", "{-7: 'a'}", SAME, True),
-    Case("dict[int, str]", "{'7': 'a', 7: 'b'}", REFUSED, SAME, True),
-    Case("dict[float, str]", "{'1.5': 'a'}", "{1.5: 'a'}", SAME, True),
+    *cases("dict[int, str]", ("{7: 'a'}",), wrong=("{'seven': 'a'}", "{'07': 'a'}"), path=".*"),
+    Case("dict[int, str]", "{'-7': 'a'}", "{-7: 'a'}"),
+    Case("dict[int, str]", "{'7': 'a', 7: 'b'}", REFUSED),
+    Case("dict[float, str]", "{'1.5': 'a'}", "{1.5: 'a'}"),
     *cases("dict[Size, int]", (), (("{'1': 2}", "{Size.BIG: 2}"),)),
     *cases("dict[date, int]", (), (("{'2026-01-02': 2}", "{date(2026, 1, 2): 2}"),)),
     *cases("dict[Union[int, str], int]", ("{'7': 1}",)),
-    *cases("Union[bool, str]", ("'no'", "False"), loose=("1.5",)),
-    *cases("Row", ("{'count': 1}",), loose=("{'count': '1'}",), path=".count"),
+    *cases("Union[bool, str]", ("'no'", "False"), wrong=("1.5",)),
+    *cases("Row", ("{'count': 1}",), wrong=("{'count': '1'}",), path=".count"),
     *cases("Pair", (), (("['2026-01-02']", "Pair(date(2026, 1, 2))"),), ("{'day': 'soon'}",), path=".day"),
     *cases("Line", ("Line(Decimal(1))",), (("{'price': '1'}", "Line(Decimal(1))"),), wrong=("{'price': 'much'}",),
            path=".price"),
-    *cases("Money", ("Money(1)",)), Case("Money", "{'cents': 1}", "Money(1)", "Money(1)", True),
-    Case("Money", "{'cents': -1}", REFUSED, "unchecked(Money, cents=-1, currency='EUR')", True),
-    Case("Money", "{'cents': 1, 'currency': 'usd'}", "Money(1, 'USD')",
-         "unchecked(Money, cents=1, currency='usd')", True),
+    *cases("Money", ("Money(1)",)), Case("Money", "{'cents': 1}", "Money(1)"),
+    Case("Money", "{'cents': -1}", REFUSED),
+    Case("Money", "{'cents': 1, 'currency': 'usd'}", "Money(1, 'USD')"),
     *cases("Scaled", ("Scaled(2, 5)",), (("{'count': 2}", "Scaled(2)"), ("{'count': 2, 'factor': 3}", "Scaled(2, 3)"))),
-    *cases("Euros", ("Euros(1)",)), Case("Euros", "{'amount': 1}", "Euros(1)", "unchecked(Euros, amount=1)", True),
+    *cases("Euros", ("Euros(1)",)), Case("Euros", "{'amount': 1}", "Euros(1)"),
 ]
 
 
@@ -185,7 +179,7 @@ class ArgumentsCase(DeployingCase):
         hint, around, path = place
         module, kit = self.shop(hint.replace("%s", case.hint), types, BOX % case.hint * (hint == "Box"))
         given = eval((around if way else around.replace("Box(%s)", "{'item': %s}")) % case.given, vars(module))
-        wanted = case.strict if self.strict else case.lenient
+        wanted = case.wanted
         try:
             kit.actor.run(way, given) if way else kit.actor.take(given)
             kit.advance(0)
@@ -193,15 +187,10 @@ class ArgumentsCase(DeployingCase):
             self.assertEqual((REFUSED, []), (wanted, module.got), refusal)
             self.assertIn("'" + path + case.path, str(refusal))
             return
-        if wanted == REFUSED:  # a class that is not strict does not check what it sends
-            self.assertEqual((False, True, []), (self.strict, bool(way), module.got))
-            return
+        self.assertNotEqual(REFUSED, wanted)
         value = eval(around % (case.given if wanted == SAME else wanted), vars(module))
         self.assertEqual(repr([value]), repr(module.got))
-        if not way:
-            warnings = [each for each in kit.warnings()  # a constraint gives the box rules, whatever is in it
-                        if case.warns or "without the rules of Box" not in each]
-            self.assertEqual(int(case.warns and not self.strict), len(warnings), warnings)
+        self.assertEqual([], kit.warnings())
 
     def cross(self, all_cases: List[Case], types: str) -> None:
         """Each case comes as a call, and by turns in each other place and on each way. A full run has all of them."""
@@ -222,32 +211,31 @@ class ArgumentsCase(DeployingCase):
         return schema["operations"]["take"]["parameters"]["properties"]["value"]
 
 
-class StrictTest(ArgumentsCase):
+class ArgumentsTest(ArgumentsCase):
     def test_each_type_takes_converts_or_refuses_its_input(self) -> None:
         self.cross(CASES, TYPES)
 
-    def test_none_and_plain_data_for_another_class_are_loose(self) -> None:
-        for case in *cases("int", loose=("None",)), *cases("Opaque", loose=("{}",)), *cases("object", ("{}",)):
+    def test_none_and_plain_data_for_another_class_are_refused(self) -> None:
+        for case in *cases("int", wrong=("None",)), *cases("Opaque", wrong=("{}",)), *cases("object", ("{}",)):
             self.check(case, TYPES, PLACES[0])
 
     def test_a_direct_call_with_a_typo_is_told_the_names(self) -> None:
         module, kit = self.shop("Money", TYPES)
-        if self.strict:
-            self.assertRaisesRegex(TypeError, "'curency' at 'value'; it has only cents, currency. Correct",
-                                   kit.actor.take, {"cents": 1, "curency": "USD"})
+        self.assertRaisesRegex(TypeError, "'curency' at 'value'; it has only cents, currency. Correct",
+                               kit.actor.take, {"cents": 1, "curency": "USD"})
         for has_caller in True, False:  # the kit itself would refuse the name of a parameter, as Python does
-            cure = "it has only value. Correct" if self.strict and has_caller else "run the version"
+            cure = "it has only value. Correct" if has_caller else "run the version"
             self.assertRaisesRegex(Mismatch, "'valeu'; " + cure, method_of(module.Shop, "take").received, (),
                                    {"valeu": 1}, Reader(module.Shop, has_caller=has_caller))
 
     def test_an_object_with_the_name_of_a_bool_is_refused(self) -> None:
-        self.check(Case("bool", "{'value': True}", REFUSED, REFUSED), "", PLACES[0])
+        self.check(Case("bool", "{'value': True}", REFUSED), "", PLACES[0])
 
     def test_the_rules_of_a_class_run_only_for_the_instance_that_the_method_gets(self) -> None:
         counted = "@dataclass\nclass Counted:\n    sku: str\n    def __post_init__(self): got.append('ran')"
         module, kit = self.shop("Counted", TYPES, counted)
         kit.actor.take({"sku": "a"})
-        self.assertEqual(int(self.strict), module.got.count("ran"))
+        self.assertEqual(1, module.got.count("ran"))
 
     def test_the_rules_of_an_outcome_do_not_run_again(self) -> None:
         module, kit = self.shop("Euros", TYPES)
@@ -259,21 +247,14 @@ class StrictTest(ArgumentsCase):
         module, _ = self.shop("Euros", TYPES)
         send = method_of(module.Shop, "take").sent
         self.assertEqual(([{"amount": 1}], {}), send([{"amount": 1}], {}, True))
-        if self.strict:
-            self.assertRaisesRegex(TypeError, "when it runs again", send, [module.Euros(1)], {}, True)
-        else:
-            self.assertEqual(([{"amount": 100}], {}), send([module.Euros(1)], {}, True))
+        self.assertRaisesRegex(TypeError, "when it runs again", send, [module.Euros(1)], {}, True)
 
     def test_a_dict_that_fits_two_members_of_a_union_needs_its_tag(self) -> None:
         module, kit = self.shop("Union[Money, Debt]", TYPES, "@dataclass\nclass Debt:\n    cents: int")
         kit.actor.take({"__type__": "Money", "value": {"cents": 1}})
         self.assertEqual([module.Money(1)], module.got)
         kit = self.shop("Union[Money, Debt]", TYPES, "@dataclass\nclass Debt(Money): ...")[1]
-        if self.strict:
-            self.assertRaisesRegex(TypeError, "fits several", kit.actor.take, {"cents": 1})
-        else:
-            kit.actor.take({"cents": 1})
-            self.assertIn("stays plain data", kit.warnings()[0])
+        self.assertRaisesRegex(TypeError, "fits several", kit.actor.take, {"cents": 1})
 
     def test_the_schema_has_the_formats_of_parameters(self) -> None:
         self.assertEqual({"type": "integer", "format": "duration"}, self.parameter_of("timedelta", TYPES))
@@ -288,7 +269,7 @@ class StrictTest(ArgumentsCase):
                 from not_installed import Client, Page
                 from shop_lines import Line
 
-            class Shop(holdfast.Actor, type="deployed", strict=STRICT):
+            class Shop(holdfast.Actor, type="deployed"):
                 _client: shop_heavy.Client
                 shared: ClassVar[shop_heavy.Client]
                 client: Optional[Client] = None
@@ -313,7 +294,7 @@ class StrictTest(ArgumentsCase):
                 shop = importlib.import_module("shop")
                 kit: Any = ActorKit(shop.Shop, 1)
                 line = sys.modules["shop_lines"].Line(shop.Decimal(2), sys.modules["datetime"].timedelta(1))
-                self.assertEqual(2, kit.actor.add({"price": "2", "wait": "P1D"} if self.strict else line))
+                self.assertEqual(2, kit.actor.add({"price": "2", "wait": "P1D"}))
                 self.assertEqual((line, [line.wait]), (kit.state.lines[1], kit.state.waits))
                 self.assertNotIn("shop_heavy", sys.modules)
 
@@ -322,7 +303,3 @@ class StrictTest(ArgumentsCase):
             pathlib.Path(folder, "shop.py").write_text(self.source(
                 "class Shop(holdfast.Actor, type='deployed'):\n    price: 'Decimall' = None"))
             self.assertRaisesRegex(NameError, "Decimall", ActorKit, importlib.import_module("shop").Shop, 1)
-
-
-class NotStrictTest(StrictTest):
-    strict = False

@@ -277,7 +277,7 @@ class ColumnsTest(ColumnsCase):
         self.assertEqual(["refused"] * 2, [written(lists, list[Any]), written(nodes, list[Node])])
 
     def test_a_call_writes_a_state_once(self) -> None:
-        class Forest(Actor, type="forest", strict=True):
+        class Forest(Actor, type="forest"):
             trees: list[Node] = [Node()] * 5
 
             def grow(self) -> None:

@@ -17,7 +17,9 @@ from .shelves import Book, Shelf, compare, do, steps
 
 
 def actor_with(hints: dict[str, Any], version: int = 1, **members: Any) -> Any:
-    members.update(__annotations__=hints, run=Shelf.run, upgrade=classmethod(lambda _, version, state: state))
+    members.update(__annotations__=hints, run=Shelf.run)
+    if version > 1:
+        members["upgrade"] = classmethod(lambda _, version, state: state)
     return type("Other", (Actor,), members, type="shelf", version=version)
 
 

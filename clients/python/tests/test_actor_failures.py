@@ -204,7 +204,7 @@ class HostTest(InAWorld):
             self.doCleanups()
 
     def test_a_change_outside_the_state_is_refused_and_a_reminder_is_tried_again(self) -> None:
-        class Forgetful(Clerk, type="clerk", strict=True):
+        class Forgetful(Clerk, type="clerk"):
             members = []  # type: ignore[var-annotated]
 
             def join(self) -> None:

@@ -22,14 +22,14 @@ class Post:
         return "tea"
 
 
-class Room(Actor, type="room", strict=True):
+class Room(Actor, type="room"):
     members = []  # type: ignore[var-annotated]
     LIMITS = {"free": [1]}
     GROUPS = defaultdict(list)  # type: ignore[var-annotated]
     seats = [None] * (actor_guards.MOST_WATCHED + 1)
     pinned = Post()
     visits = 0
-    _cache: dict[str, int] = {}
+    _cache: ClassVar[dict[str, int]] = {}
     shared: ClassVar[list[int]] = []
     count: int = 0
     posts: dict[str, list[Post]] = {"old": [Post()]}
@@ -87,8 +87,8 @@ class RoomTest(unittest.TestCase):
         mails: list[str] = []
         given = Stats()
 
-        class Hall(Actor, type="hall", strict=True):
-            _members: list[str] = []
+        class Hall(Actor, type="hall"):
+            _members: ClassVar[list[str]] = []
             guests: ClassVar[list[str]] = []
             visits: ClassVar[int] = 0
             _count = 0
@@ -124,7 +124,7 @@ class RoomTest(unittest.TestCase):
         def traced(method: Any) -> Any:
             return functools.wraps(method)(lambda *args: method(*args))
 
-        class Porch(Actor, type="porch", strict=True):
+        class Porch(Actor, type="porch"):
             @traced
             def join(self, seen: list[int] = []) -> None:  # noqa: B006
                 seen.append(1)
@@ -172,7 +172,7 @@ class RoomTest(unittest.TestCase):
         class Mailer:
             connection: Any = None
 
-        class Desk(holdfast.Actor, type="desk", strict=True):
+        class Desk(holdfast.Actor, type="desk"):
             mailer = Mailer()
 
             def mail(self) -> None:

@@ -81,12 +81,8 @@ class Payer(holdfast.Actor, type="outcome_payer"):
         heard.put(error)
 
 
-class StrictPayer(Payer, type="outcome_strict_payer", strict=True):
-    pass
-
-
 # Otherwise the private hosts of other tests would run them.
-CLASSES = {kind._type: defined.pop(kind._type) for kind in (Payer, StrictPayer, Till)}
+CLASSES = {kind._type: defined.pop(kind._type) for kind in (Payer, Till)}
 TASKS = {pay_at_till.name: defined_tasks.pop(pay_at_till.name)}
 
 
@@ -115,17 +111,15 @@ class OutcomesTest(unittest.TestCase):
     def workers(self) -> Iterator[Tuple[str, Any]]:
         for user, key in (None, self.key), ("shop", self.key[::-1]):
             with holdfast.Manager(self.address, key, user=user) as m:
-                m.run_actors(Payer, StrictPayer, Till)
+                m.run_actors(Payer, Till)
                 yield user or "shared key", m
 
     def payers(self) -> Iterator[Tuple[str, Any]]:
-        for kind in Payer, StrictPayer:
-            kit = holdfast.ActorKit(kind, 1, Till)
-            kit.stub(pay_at_till, paid)
-            yield "kit, " + kind.__name__, kit.actor
+        kit = holdfast.ActorKit(Payer, 1, Till)
+        kit.stub(pay_at_till, paid)
+        yield "kit", kit.actor
         for where, m in self.workers():
-            for kind in Payer, StrictPayer:
-                yield "%s, %s" % (where, kind.__name__), m.actor(kind, secrets.token_hex(4))
+            yield where, m.actor(Payer, secrets.token_hex(4))
 
     def test_an_actor_gets_the_plain_attributes_of_an_error(self) -> None:
         for where, payer in self.payers():

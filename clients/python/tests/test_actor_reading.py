@@ -1,6 +1,5 @@
 """One version of a class reads what another has written."""
 import asyncio
-import contextlib
 import importlib
 import pathlib
 import secrets
@@ -13,13 +12,15 @@ import holdfast
 import holdfast.aio
 from holdfast import ActorKit, ActorState, Unavailable
 from holdfast.actors.turns import described
+from holdfast.actors.data.reading import Reader
+from holdfast.actors.schemas import schema_of
 
 from .deployments import DeployingCase
 from .host import starts_hosts
 from .programs import LATEST_S
 
 SHOP = """
-class Shop(holdfast.Actor, type="deployed", strict=STRICT, changes_to="changes"%s):
+class Shop(holdfast.Actor, type="deployed", changes_to="changes"%s):
     def run(self, code: str):
         exec(code)
 """
@@ -28,7 +29,7 @@ CALLS = """
 def mail(to: str, text: str) -> str:
     raise OSError("not yet")
 
-class Shop(holdfast.Actor, type=TYPE, strict=STRICT):
+class Shop(holdfast.Actor, type=TYPE):
     def begin(self):
         self.send(Shop, "other").note("message", "hi")
         self.remind("now", 0).note("reminder", "hi")
@@ -49,7 +50,7 @@ def post(text: str, cc: Optional[str] = None, recipient: Annotated[str, holdfast
         raise holdfast.DoNotRetry()
     return "%s %s %s" % (text, recipient, cc)
 
-class Shop(holdfast.Actor, type=TYPE, strict=STRICT):
+class Shop(holdfast.Actor, type=TYPE):
     @holdfast.internal
     @holdfast.Formerly("note")
     def noted(self, text: str, what: str):
@@ -65,7 +66,7 @@ def shop(*members: str, options: str = "") -> str:
     return SHOP % options + "".join("    %s\n" % each for each in members)
 
 
-class StrictTest(DeployingCase):
+class VersionsTest(DeployingCase):
     def kit(self, *parts: str) -> Any:
         return ActorKit(self.load(*parts).Shop, 1)
 
@@ -106,7 +107,7 @@ class StrictTest(DeployingCase):
         kit.restart(self.load(line, entries).Shop).actor.run("assert self.lines[1] == Line('a')")
         self.assertRaisesRegex(Unavailable, "did not run.*lose the attribute 'cents'", kit.actor.run, "self.lines[2]")
         self.assertEqual("b", kit.state.lines[2].sku)
-        with self.refused_or_warned(kit, Unavailable, "entr"):
+        with self.assertRaisesRegex(Unavailable, "entr"):
             kit.actor.run("try: self.lines[2]\nexcept Exception: pass")
 
     def test_waiting_calls_follow_renames_and_new_parameters(self) -> None:
@@ -128,13 +129,11 @@ class StrictTest(DeployingCase):
         kit = self.kit(shop("def add(self, n: int): ..."))
         kit.actor.run("self.remind('a', 1).add(2)")
         kit.restart(self.load(shop("count: int = 0", "def add(self, more: int): self.count += more")).Shop).advance(1)
-        self.assertEqual((0, 1, 0) if self.strict else (2, 0, 1),
-                         (kit.state.count, len(kit.failed), len(kit.warnings())))
+        self.assertEqual((0, 1, 0), (kit.state.count, len(kit.failed), len(kit.warnings())))
 
     def test_pickles_follow_the_rule(self) -> None:
         self.assert_pickles_follow_the_rule("@dataclass\nclass Line:")
-        if self.strict:
-            self.assert_pickles_follow_the_rule("class Line(NamedTuple):")
+        self.assert_pickles_follow_the_rule("class Line(NamedTuple):")
 
     def test_a_pickled_named_tuple_of_another_length_is_read_or_declined(self) -> None:
         short = "class Line(NamedTuple):\n    sku: str\n"
@@ -175,19 +174,21 @@ class StrictTest(DeployingCase):
         ring = self.through_pickle(line, "ring", line, False)
         self.assertIs(ring, ring.next[0])
 
-    @contextlib.contextmanager
-    def refused_or_warned(self, kit: Any, error: type, why: str) -> Any:
-        with self.assertRaisesRegex(error, why) if self.strict else contextlib.nullcontext():
-            yield
-        if not self.strict:
-            self.assertRegex(kit.warnings()[-1], why)
-
     def test_a_retyped_plain_value(self) -> None:
         kit = self.kit(shop("counts: dict[str, str] = {}"))
         kit.actor.run("self.counts['secret'] = '5'")
         kit.restart(self.load(shop("counts: dict[str, int] = {}")).Shop)
-        with self.refused_or_warned(kit, Unavailable, r"'counts\.\*' must be of the type int, not str"):
+        with self.assertRaisesRegex(Unavailable, r"'counts\.\*' must be of the type int, not str"):
             kit.actor.run("")
+
+    def test_what_a_lenient_class_has_stored_opens_but_is_not_stored_anew(self) -> None:
+        kind = self.load(shop("total: int = 0", "note: str = ''")).Shop
+        own = schema_of(kind)
+        for known in [], [own], [dict(own, strict=False, state={}), own]:
+            self.assertEqual({"total": "500500"}, Reader(kind, lambda: known).state({"total": "500500"}).values)
+        self.assertRegex(ActorKit(kind, 1).warnings()[0], "'total' must be of the type int")
+        for reader in Reader(kind, lambda: [dict(own, state={}), own]), Reader(kind, is_edit=True):
+            self.assertRaisesRegex(TypeError, "must be of the type int", reader.state, {"total": "500500"})
 
     def test_nothing_is_stored_that_would_be_declined(self) -> None:
         for code in ("self.n = '5'", "self.all[1] = '5'", "self.send(Shop, 2).add('5')", "self.task(count)('5')",
@@ -196,9 +197,8 @@ class StrictTest(DeployingCase):
                                shop("n: int = 0", "all: holdfast.Entries[int, int]", "def add(self, n: int): ..."))
             kit: Any = ActorKit(module.Shop, 1)
             kit.stub(module.count, module.count)
-            with self.subTest(code), self.refused_or_warned(kit, TypeError, "must be of the type int, not str"):
+            with self.subTest(code), self.assertRaisesRegex(TypeError, "must be of the type int, not str"):
                 kit.actor.run(code)
-                kit.advance(0).actor.run("self.all.get(1)")
 
     def test_a_misplaced_formerly_is_refused(self) -> None:
         for members in (["n: Optional[Annotated[int, OLD]] = 0"], ["n: int = OLD"], ["_n: Annotated[int, OLD] = 0"],
@@ -217,27 +217,8 @@ class StrictTest(DeployingCase):
         for members in (["@classmethod", "def upgrade(cls, version, state): ..."],
                         ["all: holdfast.Entries[int, int] = holdfast.Entries.upgrade_with(max)"]):
             kit = self.kit(shop(*members, options=", version=2"))
-            with self.refused_or_warned(kit, TypeError, "upgrade.* has no effect, because the class has version 1"):
+            with self.assertRaisesRegex(TypeError, "upgrade.* has no effect, because the class has version 1"):
                 kit.restart(self.load(shop(*members)).Shop)
-
-
-class NotStrictTest(StrictTest):
-    strict = False
-
-    def test_a_pickled_member_of_a_union_may_be_renamed_without_a_mark_as_in_0_4(self) -> None:
-        union = "@dataclass\nclass {0}: n: int\nLine = Union[{0}, date]"
-        self.assertEqual("B(n=1)", str(self.through_pickle(union.format("A"), "A(1)", union.format("B"), False)))
-
-    def test_names_that_no_version_has_in_that_order_go_by_position(self) -> None:
-        kit = self.kit(shop("got: int = 0", "def take(self, a: int, b: int): self.got = a - b"),
-                       "class View(holdfast.Actor, type='deployed'):\n    def take(self, b: int, a: int): ...")
-        kit.actor.run("self.send(View, 1).take(5, 3)")
-        self.assertEqual((2, 1), (kit.state.got, len(kit.warnings())))
-
-    def test_a_result_that_stays_plain_stays_whole(self) -> None:
-        kit = self.kit("class Line(NamedTuple):\n    day: date",
-                       shop("def line(self) -> Line: return {'day': 'soon', 'more': 1}"))
-        self.assertEqual({"day": "soon", "more": 1}, kit.actor.line())
 
 
 class SchemaTest(DeployingCase):
@@ -346,17 +327,15 @@ class OnAHostTest(DeployingCase):
                                "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
 
     def test_a_search_agrees_with_the_class(self) -> None:
-        for strict in True, False:
-            self.strict, self.type = strict, self.type + "x"
-            self.deploy(shop("balance: int = 0"))
-            self.m.actor(self.type, 1).run("self.balance = 5")
-            new, _ = self.deploy(shop("funds: Annotated[int, holdfast.Formerly('balance')] = 0", "pin: bool = False"))
-            self.assertEqual([5], [each.funds for _, each in self.m.states(new, {"pin": False, "funds": 5})])
-            self.assertEqual([], list(self.m.states(new, [("pin", "!=", False)])))
-            upgraded, _ = self.deploy(shop("cents: int = 0", "@classmethod", "def upgrade(cls, version, state): "
-                                           "return {'cents': 100 * state['balance']}", options=", version=2"))
-            self.assertEqual(500, self.m.state(upgraded, 1).cents)
-            self.assertEqual([500], [each.cents for _, each in self.m.states(upgraded, "cents>100")])
+        self.deploy(shop("balance: int = 0"))
+        self.m.actor(self.type, 1).run("self.balance = 5")
+        new, _ = self.deploy(shop("funds: Annotated[int, holdfast.Formerly('balance')] = 0", "pin: bool = False"))
+        self.assertEqual([5], [each.funds for _, each in self.m.states(new, {"pin": False, "funds": 5})])
+        self.assertEqual([], list(self.m.states(new, [("pin", "!=", False)])))
+        upgraded, _ = self.deploy(shop("cents: int = 0", "@classmethod", "def upgrade(cls, version, state): "
+                                       "return {'cents': 100 * state['balance']}", options=", version=2"))
+        self.assertEqual(500, self.m.state(upgraded, 1).cents)
+        self.assertEqual([500], [each.cents for _, each in self.m.states(upgraded, "cents>100")])
 
     def test_an_old_front_end_reads_and_edits_newer_states(self) -> None:
         line = "@dataclass\nclass Line:\n    %s: %s = ''"
@@ -381,10 +360,6 @@ class OnAHostTest(DeployingCase):
 
 
 class ReorderedTupleTest(DeployingCase):
-    def test_a_strict_class_goes_by_the_names_and_any_other_warns(self) -> None:
+    def test_the_fields_go_by_their_names(self) -> None:
         old, new = ("class Line(NamedTuple):\n    %s: int\n    %s: int" % names for names in (("x", "y"), ("y", "x")))
         self.assertEqual("Line(y=2, x=1)", repr(self.through_pickle(old, "Line(x=1, y=2)", new, False)))
-        self.strict = False
-        with self.assertLogs("holdfast") as logs:
-            self.through_pickle(old, "Line(x=1, y=2)", new, False)
-        self.assertIn("Line in another order", logs.output[0])

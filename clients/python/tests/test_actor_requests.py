@@ -52,7 +52,7 @@ class RequestsTest(KitCase):
                 lambda a: a.request(Buyer, 2, then=a.done).twice(3),
                 lambda a: a.request(Buyer, 2, or_else=partial(a.got, number=7)).twice(-1),
                 lambda a: a.request(Buyer, 2, or_else=a.got_bare).twice(-1))
-        self.assert_notes("r1 2", "r1 4!", "r1 None?", "done", "7", "negative")
+        self.assert_notes("r1 2.0", "r1 4.0!", "r1 None?", "done", "7", "negative")
 
     def test_slips_fail_the_sending_call(self) -> None:
         for why, slip in [

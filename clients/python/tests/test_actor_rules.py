@@ -1,14 +1,11 @@
-"""The mark strict=True, the setting HOLDFAST_VALUE_FORMS, and the names that Actor takes from a program."""
+"""What every class of actors is refused, and the names that Actor takes from a program."""
 import dataclasses
-import functools
 import gc
-import os
 import types
 import unittest
 import weakref
 from collections import ChainMap, deque
-from pathlib import Path
-from typing import Any, Callable, TypedDict
+from typing import Any, Callable, ClassVar, TypedDict
 from unittest import mock
 
 import holdfast
@@ -42,7 +39,7 @@ def kit_for(action: Callable[..., Any], **keywords: Any) -> Any:
 
 class RulesTest(unittest.TestCase):
     def setUp(self) -> None:
-        for each in actor_names.defined, actor_names.defined_tasks, os.environ:
+        for each in actor_names.defined, actor_names.defined_tasks:
             patch = mock.patch.dict(each)
             patch.start()
             self.addCleanup(patch.stop)
@@ -56,29 +53,58 @@ class RulesTest(unittest.TestCase):
         self.assertCountEqual("batch cancel change_options describe drop expire_after facts never_expire put_back "
                               "who".split(), [name for name in dir(ObjectOperations) if name[0] != "_"])
 
-    def test_a_name_that_getattr_may_have_answered_gives_a_warning(self) -> None:
-        for strict in False, True:
-            kit = kit_for(lambda actor: actor.cancel_task("a"), strict=strict)
-            type(kit.state).__getattr__ = lambda _, name: getattr(types.SimpleNamespace(cancel_task=print), name)
-            kit.actor.do()
-            self.assertEqual([] if strict else [True], ["Actor.cancel_task" in each for each in kit.warnings()])
+    def test_the_keyword_strict_has_no_effect_and_cannot_be_false(self) -> None:
+        kit = kit_for(lambda actor: actor.cache.update(a=1), strict=True)
+        self.assertRaisesRegex(TypeError, "'cache' of Probe has changed", kit.actor.do)
+        self.assertRaisesRegex(TypeError, "every class is strict. Remove that keyword", kit_for, print, strict=False)
 
-    def test_the_mark_is_inherited_and_is_true_or_false(self) -> None:
-        class Child(type(kit_for(lambda actor: actor.cache.update(a=1), strict=True).state), type="child"):
-            pass
-        self.assertRaisesRegex(TypeError, "'cache' of Child has changed", ActorKit(Child, 1).actor.do)
-        self.assertRaisesRegex(TypeError, "use True or False", kit_for, print, strict="no")
+    def test_no_actor_gets_the_items_of_another(self) -> None:
+        class Cart(Actor, type="cart"):
+            items = []
+            _items = []
+            _noted: list[str] = []
+            _count = 0
+            _cache: ClassVar[list[str]] = []
 
-    def test_what_every_release_has_refused_needs_no_mark(self) -> None:
+            def add(self, name: str, item: str) -> list[str]:
+                getattr(self, name).append(item)
+                return getattr(self, name)
+
+            def number(self) -> int:
+                Cart._count += 1
+                return Cart._count
+        kit: Any = ActorKit(Cart, "ann")
+        for name in "items", "_items", "_noted":
+            self.assertRaisesRegex(TypeError, "'%s' of Cart has changed.*ClassVar" % name, kit.actor.add, name, "tea")
+            self.assertEqual([], getattr(Cart, name))
+        self.assertRaisesRegex(TypeError, "'_count' of Cart has changed", kit.actor.number)
+        kit.actor.add("_cache", "tea")
+        self.assertEqual(["tea", "milk"], kit.other(Cart, "bob").add("_cache", "milk"))
+
+    def test_text_is_not_taken_for_a_number(self) -> None:
+        class Till(Actor, type="till"):
+            total: int = 0
+
+            def double(self, amount: int) -> None:
+                self.total = amount * 2
+
+            def double_any(self, amount: Any) -> None:
+                self.total = amount * 2
+        kit: Any = ActorKit(Till, 1)
+        for method in kit.actor.double, kit.actor.double_any:
+            self.assertRaisesRegex(TypeError, "must be of the type int, not str", method, "500")
+        self.assertTrue(kit.is_deleted())
+
+    def test_an_attribute_that_would_not_be_stored_is_refused(self) -> None:
         line = Line()
         line.note = "lost"
         self.assertRaisesRegex(TypeError, "no annotation", kit_for(lambda actor: setattr(actor, "cuont", 1)).actor.do)
         self.assertRaisesRegex(TypeError, "no field", kit_for(lambda actor: actor.lines.update({1: line})).actor.do)
 
     def test_warnings_have_a_limit(self) -> None:
-        names = dict.fromkeys(map(str, range(rules.MOST_WARNINGS + 1)))
-        kit = kit_for(lambda actor: vars(actor.line).update(names))
-        kit.actor.do()
+        kit = kit_for(print)
+        for number in range(rules.MOST_WARNINGS + 1):
+            rules.rules_of(type(kit.state)).warn(str(number))
         self.assertEqual(rules.MOST_WARNINGS, len(kit.warnings()))
 
     def test_a_change_after_the_first_calls_of_a_worker_is_noticed(self) -> None:
@@ -86,30 +112,26 @@ class RulesTest(unittest.TestCase):
         watch = guards.watch_of(type(kit.state))
         begun = watch.begin(is_thorough=False)
         kit.state.cache["a"] = 1
-        self.assertIsNone(watch.end(begun, is_thorough=False))
-        self.assertRegex(kit.warnings()[0], "'cache'.*a restart loses it")
+        self.assertRegex(str(watch.end(begun, is_thorough=False)), "'cache'.*a restart would lose it")
 
-    def test_a_test_may_pass_what_cannot_be_pickled_unless_the_class_is_strict(self) -> None:
-        kit = kit_for(lambda _, given: given)
-        self.assertEqual(7, kit.actor.do(lambda: 7)())
-        self.assertRegex("".join(kit.warnings()), "an argument of do.*the result of do.*would fail on a host")
-        self.assertRaisesRegex(Exception, "local object", kit_for(print, strict=True).actor.do, lambda: 7)
+    def test_a_test_cannot_pass_what_cannot_be_pickled(self) -> None:
+        self.assertRaisesRegex(Exception, "local object", kit_for(print).actor.do, lambda: 7)
+        self.assertRaisesRegex(Exception, "local object", kit_for(lambda _: lambda: 7).actor.do)
 
     def test_an_assignment_just_as_the_call_ends_is_stored(self) -> None:
         def read_and_assign(actor: Any, read: Any = late.values_of) -> Any:
             values = read(actor)
             actor.count = 5  # as the callback of a Future does, which runs after its waiter has woken
             return values
-        for strict in True, False:
-            for action in [].append, id:  # the other thread keeps the instance, or drops it at once
-                kit = kit_for(action, strict=strict)
-                with mock.patch.object(late, "values_of", read_and_assign):
-                    kit.actor.do()
-                self.assertEqual(5, kit.state.count)
+        for action in [].append, id:  # the other thread keeps the instance, or drops it at once
+            kit = kit_for(action)
+            with mock.patch.object(late, "values_of", read_and_assign):
+                kit.actor.do()
+            self.assertEqual(5, kit.state.count)
 
-    def test_a_late_change_that_a_strict_class_cannot_refuse_causes_a_warning(self) -> None:
+    def test_a_late_change_that_cannot_be_refused_causes_a_warning(self) -> None:
         held: list[Any] = []
-        kit = kit_for(lambda actor: (setattr(actor, "latest", deque()), held.append(actor)), strict=True)
+        kit = kit_for(lambda actor: (setattr(actor, "latest", deque()), held.append(actor)))
         kit.actor.do()
         held.clear()
         self.assertEqual([], kit.warnings())
@@ -138,7 +160,7 @@ class RulesTest(unittest.TestCase):
             cell: "types.OnlyInStubs"
 
         class Next(Actor, type="probe", version=2):
-            row: Row = {}
+            row: Row = {"cell": 0}
 
             @classmethod
             def upgrade(cls, version: int, state: dict[str, Any]) -> Any:
@@ -146,25 +168,3 @@ class RulesTest(unittest.TestCase):
         kit = kit_for(lambda actor: setattr(actor, "count", 3))
         kit.actor.do()
         self.assertEqual({"cell": 3}, kit.restart(Next).state.row)
-
-    def test_another_value_of_the_setting_is_refused_at_the_start(self) -> None:
-        os.environ["HOLDFAST_VALUE_FORMS"] = "3"
-        self.assertRaisesRegex(ValueError, "HOLDFAST_VALUE_FORMS is '3'; set it to 0.3 or 0.4", kit_for, print)
-
-    def test_with_the_setting_a_state_refuses_what_would_come_back_as_plain_data(self) -> None:
-        for forms, value in ("0.3", deque([1])), ("0.3", Path("a")), ("0.3-exact", Path("a")):
-            os.environ["HOLDFAST_VALUE_FORMS"] = forms
-            self.assertRaisesRegex(TypeError, "HOLDFAST_VALUE_FORMS is 0.3",
-                                   kit_for(lambda actor: setattr(actor, "latest", value)).actor.do)
-
-    def test_with_the_setting_tasks_and_continuations_still_get_their_classes(self) -> None:
-        @holdfast.task
-        def doubled_line(line: Line) -> Line:
-            return Line(2 * line.count)
-        os.environ["HOLDFAST_VALUE_FORMS"] = "0.3"
-        kit = kit_for(lambda actor, *bound: actor.task(doubled_line,
-                                                       then=functools.partial(actor.add, *bound))(Line(1)))
-        kit.stub(doubled_line, doubled_line)
-        kit.actor.do(Line(10))
-        kit.actor.do(Line(100), Line(1_000))
-        self.assertEqual(1_112, kit.state.count)

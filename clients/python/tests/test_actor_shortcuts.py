@@ -3,7 +3,6 @@ import contextlib
 import dataclasses
 import decimal
 import gc
-import itertools
 import logging
 import types
 import unittest
@@ -19,14 +18,14 @@ HINTS = int, float, Union[int, str, None], decimal.Decimal
 VALUES = None, 0, 1, True, 1.0, -0.0, 2 ** 53, -2 ** 70, "1", 'a"\\\n\x00\x7f', "é\ud800", b"1", [1]
 
 
-def class_with(hint: Any, is_strict: bool = True, default: Any = 0) -> Any:
+def class_with(hint: Any, default: Any = 0) -> Any:
     line = dataclasses.make_dataclass("Line", [("x", hint), ("y", int)])
 
     def take(self: Any, x: Any, y: int = 0) -> str:
         return repr((x, y))
 
     take.__annotations__["x"] = hint
-    return types.new_class("Plain", (Actor,), {"type": "shortcuts", "strict": is_strict}, lambda body: body.update(
+    return types.new_class("Plain", (Actor,), {"type": "shortcuts"}, lambda body: body.update(
         __module__=__name__, __annotations__={"x": hint, "y": int, "lines": Entries[int, line]}, x=default, y=0,
         _line=line, take=take, do=lambda self, step: step(self)))
 
@@ -64,13 +63,13 @@ class ShortcutsTest(unittest.TestCase):
     def test_they_change_no_result_effect_or_error(self) -> None:
         logging.disable()
         self.addCleanup(logging.disable, logging.NOTSET)
-        for hint, is_strict in itertools.product(HINTS, (True, False)):
-            kind = class_with(hint, is_strict, hint() if isinstance(hint, type) else 0)
+        for hint in HINTS:
+            kind = class_with(hint, hint() if isinstance(hint, type) else 0)
             short = [outcomes(kind, value) for value in VALUES]
             with mock.patch.object(flat.Flat, "fits", lambda *_: False), mock.patch.object(
                     calls.Method, "plain_calls", property(lambda _: ())):
                 for value, found in zip(VALUES, short):
-                    self.assertEqual(outcomes(kind, value), found, (hint, is_strict, value))
+                    self.assertEqual(outcomes(kind, value), found, (hint, value))
 
     def test_an_entry_weighs_the_same(self) -> None:
         form = declared(class_with(int))["lines"]

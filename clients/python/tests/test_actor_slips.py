@@ -1,7 +1,6 @@
 """Code of actors and tasks that would not do what it seems to say. Each case runs in the kit and on a host."""
 import asyncio
 import builtins
-import contextlib
 import copy
 import dataclasses
 import gc
@@ -18,7 +17,6 @@ import holdfast
 from holdfast import ActorKit, Failed
 from holdfast.actor_names import defined, defined_tasks
 from holdfast.actors import tasks, worker
-from holdfast.actors.data import rules
 from holdfast.actors.own_errors import ORIGIN, error_in
 
 from .buyers import heard, steps
@@ -94,7 +92,7 @@ WORK = {"await": forgets_await, "list": lambda: [pay()], "decorated": lambda: pa
         "expression": lambda: (each for each in ()), "group": in_a_group, "own": overspend,
         "namesake": lambda: raising(Bank.OverBudget("no")), "native": lambda: raising(Bank.ConnectionError("down")),
         "drops": drops, "drops in a thread": lambda: bool(pay()),
-        "report": lambda: [holdfast.TaskContext.current().report(Lax).done == 1]}
+        "report": lambda: [holdfast.TaskContext.current().report(Slips).done == 1]}
 
 
 @holdfast.task(attempts=2, pauses=(0.001, 0.001))
@@ -142,18 +140,14 @@ class Base(holdfast.Actor):
         heard.put(error)
 
 
-class Lax(Base, type="lax_slips"):
-    pass
-
-
-class Strict(Base, type="strict_slips", strict=True):
+class Slips(Base, type="slips"):
     pass
 
 
 # Or other tests' private hosts would run them.
-CLASSES = defined.pop("lax_slips"), defined.pop("strict_slips")
+CLASSES = (defined.pop("slips"),)
 TASKS = {each.name: defined_tasks.pop(each.name) for each in (work, streams)}
-RECORDERS = ("self.send(Lax, 2)", "self.send('lax_slips', 2)", "self.request(Lax, 2, then=self.done)",
+RECORDERS = ("self.send(Slips, 2)", "self.send('slips', 2)", "self.request(Slips, 2, then=self.done)",
              "self.remind('r', 3600)", "self.remind_every('r', 3600)")
 CALLS = (*(each + ".over()" for each in RECORDERS), "self.task(work)('expression')")
 USES = ("if %s: pass", "if not %s: self.last = 1", "while %s: break", "self.last = 1 if %s else 2", "over = %s",
@@ -183,22 +177,11 @@ class Cases:
         actor = self.actor(kind)
         return actor.run_async() if prefix else actor.run()
 
-    @contextlib.contextmanager
-    def warns(self: Any, *texts: str) -> Iterator[None]:
-        with mock.patch.object(rules.Rules, "warn") as warn:
-            yield
-        self.assertEqual(len(texts), warn.call_count, warn.call_args_list)
-        for text, call in zip(texts, warn.call_args_list):
-            self.assertIn(text, call.args[0])
+    def assert_refused(self: Any, code: str, why: str, prefix: str = "") -> None:
+        with self.subTest(code), self.assertRaisesRegex(TypeError, why):
+            self.run_code(Slips, code, prefix)
 
-    def assert_doubted(self: Any, code: str, why: str, prefix: str = "") -> None:
-        with self.subTest(code):
-            with self.assertRaisesRegex(TypeError, why):
-                self.run_code(Strict, code, prefix)
-            with self.warns(why):
-                self.run_code(Lax, code, prefix)
-
-    def outcome(self, code: str, kind: Any = Lax) -> list[Any]:
+    def outcome(self, code: str, kind: Any = Slips) -> list[Any]:
         """What the tasks tell, up to the call of a continuation."""
         self.run_code(kind, code)
         told = [heard.get(timeout=LATEST_S)]
@@ -206,21 +189,21 @@ class Cases:
             told.append(heard.get(timeout=LATEST_S))
         return told
 
-    def of_work(self, name: str, kind: Any = Lax) -> list[Any]:
+    def of_work(self, name: str, kind: Any = Slips) -> list[Any]:
         return self.outcome("self.task(work, then=self.done, or_else=self.failed)(%r)" % name, kind)
 
     def test_a_call_without_brackets_is_refused(self: Any) -> None:
-        for recorder in *RECORDERS, "self.ask(Lax, 2)":
+        for recorder in *RECORDERS, "self.ask(Slips, 2)":
             for line in "%s.over", "if %s.over: self.last = 1", "self.last = %s.over == 1":
                 with self.subTest(line % recorder), self.assertRaisesRegex(TypeError, r"\.over lacks its brackets"):
-                    self.run_code(Lax, line % recorder)
+                    self.run_code(Slips, line % recorder)
         self.assertIn("lacks its brackets", str(self.of_work("report")[-1]))
 
-    def test_a_call_that_is_only_begun_is_doubted(self) -> None:
-        self.assert_doubted("self.send(Lax, 2)", "only names the target")
-        self.assert_doubted("self.ask(Lax, 2)", "only names the target")
-        self.assert_doubted("self.remind('r', 1)", "called no method")
-        self.assert_doubted("over = self.ask(Lax, 2).over\n return bool(over)", "without brackets")
+    def test_a_call_that_is_only_begun_is_refused(self) -> None:
+        self.assert_refused("self.send(Slips, 2)", "only names the target")
+        self.assert_refused("self.ask(Slips, 2)", "only names the target")
+        self.assert_refused("self.remind('r', 1)", "called no method")
+        self.assert_refused("over = self.ask(Slips, 2).over\n return bool(over)", "without brackets")
 
     def test_a_task_that_has_left_its_work_undone_fails_at_once(self: Any) -> None:
         for name in "await", "list":
@@ -228,18 +211,15 @@ class Cases:
             self.assertIsInstance(error, TypeError)
             self.assertIn("the coroutine pay(), which has not run", str(error))
         self.assertIn("contains yield", str(self.outcome("self.task(streams, or_else=self.failed)()")[0]))
-        attempt, error = self.of_work("gather", Strict)
+        attempt, error = self.of_work("gather")
         self.assertIn("has returned an awaitable", str(error))
-        with self.warns("has returned an awaitable"):
-            self.assertEqual(["attempt", "done"], self.of_work("gather"))
-        with self.warns():
-            self.assertEqual(["attempt", "paid", "done"], self.of_work("decorated"))
-            self.assertEqual(["attempt", "done"], self.of_work("expression"))
+        self.assertEqual(["attempt", "paid", "done"], self.of_work("decorated"))
+        self.assertEqual(["attempt", "done"], self.of_work("expression"))
 
     def test_an_error_has_its_own_class_and_is_still_failed(self: Any) -> None:
-        for code in ("self.task(work, or_else=self.failed)('own')", "self.request(Lax, 2, or_else=self.failed).spend()",
-                     "self.send(Lax, 2).spend()",
-                     "try: self.ask(Lax, 2).spend()\n except OverBudget as error: heard.put(error)"):
+        for code in ("self.task(work, or_else=self.failed)('own')",
+                     "self.request(Slips, 2, or_else=self.failed).spend()", "self.send(Slips, 2).spend()",
+                     "try: self.ask(Slips, 2).spend()\n except OverBudget as error: heard.put(error)"):
             with self.subTest(code):
                 error = self.outcome(code)[-1]
                 self.assertEqual((True, True, False), tuple(
@@ -247,12 +227,12 @@ class Cases:
                 self.assertEqual(("OverBudget: 5 are missing", "OverBudget", 5),
                                  (str(error), error.type, error.missing))
         with self.assertRaisesRegex(Failed, "OverBudget: 5 are missing"):
-            self.run_code(Lax, "self.ask(Lax, 2).spend()")
+            self.run_code(Slips, "self.ask(Slips, 2).spend()")
 
     def test_an_error_behaves_as_a_plain_failed_where_programs_may_rely_on_that(self: Any) -> None:
-        self.assertTrue(self.outcome("self.request(Lax, 2, or_else=self.failed).find()")[-1])
-        code = "try: self.ask(Lax, 2).find()\n except KeyError: return 'key'\n except Failed: return 'failed'"
-        self.assertEqual(["failed", "key"], [self.run_code(kind, code) for kind in (Lax, Strict)])
+        self.assertTrue(self.outcome("self.request(Slips, 2, or_else=self.failed).find()")[-1])
+        code = "try: self.ask(Slips, 2).find()\n except KeyError: return 'key'\n except Failed: return 'failed'"
+        self.assertEqual("key", self.run_code(Slips, code))
 
     def test_a_class_is_not_taken_for_another_of_its_name(self: Any) -> None:
         other, native = self.of_work("namesake")[-1], self.of_work("native")[-1]
@@ -265,32 +245,30 @@ class Cases:
         attempt, error = self.of_work("group")
         self.assertIsInstance(error, OverBudget)
 
-    def test_an_answer_that_is_tested_without_await_is_doubted(self: Any) -> None:
-        code = "if %sself.ask(Lax, 2).over(): return 'over'"
+    def test_an_answer_that_is_tested_without_await_is_refused(self: Any) -> None:
+        code = "if %sself.ask(Slips, 2).over(): return 'over'"
         with mock.patch("warnings._warn_unawaited_coroutine"):
-            self.assert_doubted(code % "", "without await", "async ")
-        self.assertIsNone(self.run_code(Strict, code % "await ", "async "))
-        self.assertIsNone(self.run_code(Strict, code % ""))
+            self.assert_refused(code % "", "without await", "async ")
+        self.assertIsNone(self.run_code(Slips, code % "await ", "async "))
+        self.assertIsNone(self.run_code(Slips, code % ""))
 
-    def test_a_coroutine_that_never_runs_is_doubted(self: Any) -> None:
+    def test_a_coroutine_that_never_runs_is_refused(self: Any) -> None:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # the check must not depend on the filters
             for code in "self._check()", "if self._check(): self.last = 1", "later = self._check()":
                 for prefix in "", "async ":
-                    self.assert_doubted(code, "_check", prefix)
+                    self.assert_refused(code, "_check", prefix)
             for name in "drops", "drops in a thread":
-                attempt, error = self.of_work(name, Strict)
+                attempt, error = self.of_work(name)
                 self.assertIn("pay() without await", str(error))
-                with self.warns("pay() without await"):
-                    self.assertEqual(["attempt", "done"], self.of_work(name))
         for code in ("await self._check()", "await asyncio.gather(self._check())", "self._check().close()",
                      "asyncio.ensure_future(self._check()).cancel()"):
-            self.assertIsNone(self.run_code(Strict, code, "async "))
+            self.assertIsNone(self.run_code(Slips, code, "async "))
 
     def test_a_result_that_lacks_its_await_is_named(self: Any) -> None:
-        for code in "return self.ask(Lax, 2).over()", "return self._check()":
+        for code in "return self.ask(Slips, 2).over()", "return self._check()":
             with self.subTest(code), self.assertRaisesRegex(TypeError, "write return await"):
-                self.run_code(Strict, code, "async ")
+                self.run_code(Slips, code, "async ")
 
 
 class InKitTest(Cases, unittest.TestCase):
@@ -305,10 +283,10 @@ class InKitTest(Cases, unittest.TestCase):
         self.kit.advance(1)
         return result
 
-    def test_each_use_of_a_result_that_does_not_exist_is_doubted(self) -> None:
+    def test_each_use_of_a_result_that_does_not_exist_is_refused(self) -> None:
         for call in CALLS:
             for use in USES:
-                self.assert_doubted(use % call, "always None")
+                self.assert_refused(use % call, "always None")
 
     def test_a_call_is_not_blamed_for_the_garbage_of_other_code(self) -> None:
         gc.disable()
@@ -317,16 +295,16 @@ class InKitTest(Cases, unittest.TestCase):
         cycle.append(cycle)
         del cycle
         with self.assertWarnsRegex(RuntimeWarning, "never awaited"):
-            self.assertIsNone(self.run_code(Strict, "gc.collect()"))
+            self.assertIsNone(self.run_code(Slips, "gc.collect()"))
 
     def test_other_lines_stay_as_they_are(self) -> None:
         lines = [line % call for call in CALLS for line in HARMLESS] + [
-            "over = self.send(Lax, 2).over", "out = self.send(Lax, 2)", "hasattr(self.send(Lax, 2), 'over')",
-            "over = self.ask(Lax, 2).over\n if over(): return 1",
+            "over = self.send(Slips, 2).over", "out = self.send(Slips, 2)", "hasattr(self.send(Slips, 2), 'over')",
+            "over = self.ask(Slips, 2).over\n if over(): return 1",
             "self.send('jobs').put(not self.last, 1 == self.last)"]
         for line in lines:
-            with self.subTest(line), self.warns():
-                self.assertIn(self.run_code(Strict, line), (None, [None]))
+            with self.subTest(line):
+                self.assertIn(self.run_code(Slips, line), (None, [None]))
 
 
 @starts_hosts
@@ -346,8 +324,8 @@ class OnHostTest(Cases, unittest.TestCase):
     def actor(self, kind: Any) -> Any:
         return self.m.actor(kind, secrets.token_hex(4))
 
-    def test_a_condition_on_a_request_is_doubted(self) -> None:
-        self.assert_doubted("if self.request(Lax, 2).over(): self.last = 1", "always None")
+    def test_a_condition_on_a_request_is_refused(self) -> None:
+        self.assert_refused("if self.request(Slips, 2).over(): self.last = 1", "always None")
 
 
 class ErrorsTest(unittest.TestCase):
@@ -358,7 +336,7 @@ class ErrorsTest(unittest.TestCase):
         self.assertIsInstance(self.told("Frozen"), Frozen)
         with mock.patch.dict(defined, clear=True):
             self.assertIs(Failed, type(self.told("OverBudget")))
-            defined["lax_slips"] = Lax
+            defined["slips"] = Slips
             self.assertIsInstance(self.told("OverBudget"), OverBudget)
 
     def test_nothing_is_imported_and_no_signal_of_the_worker_is_made(self) -> None:

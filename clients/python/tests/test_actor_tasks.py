@@ -88,7 +88,7 @@ class HostedTasksTest(BuyerCase):
                 lambda a: a.request(Buyer, "other", then=a.got, or_else=a.failed).twice(-1),
                 lambda a: a.request(Buyer, "other", then=a.charged).buy(1),
                 lambda a: a.request(Buyer, "other", then=a.got_any).buy(1))
-        self.assertEqual(["r1 4!", "ValueError: negative", Receipt("x", Decimal("1.50")),
+        self.assertEqual(["r1 4.0!", "ValueError: negative", Receipt("x", Decimal("1.50")),
                           {"id": "x", "price": Decimal("1.50")}], self.hear(4))
         self.do(lambda a: a.request(holdfast.proxies.Dict, self.key, then=a.got).get("a"),
                 lambda a: a.request(self.key, then=a.got).get("b", 2))

@@ -109,42 +109,13 @@ class TypesTest(HolderCase):
         self.assert_read(Union[Price, Paid, str], paid, Paid(DAY))
         self.assert_read(Union[Literal["never"], date], "2026-01-01", DAY)
 
-    def test_an_argument_that_does_not_fit_stays_plain_data_as_in_0_3(self) -> None:
+    def test_an_argument_that_does_not_fit_is_refused(self) -> None:
         for hint, data in ((Event, {"day": "2026-01-01"}), (Event, {}), (Event, {"__type__": "Price", "value": 1}),
                            (Price, {"amount": 1, "tax": 1}), (Price, "cheap"), (OrderId, "o-1"), (Path, ["a"]),
                            (deque[str], "abc"), (Counter[str], ["ab"]), (Row, {"paid": True}), (list[Pair], [1])):
             with self.subTest(hint=hint, data=data):
-                kit = holdfast.ActorKit(holder(hint), 1)
-                kit.actor.keep(data)
-                kit.actor.pass_on("done")
-                self.assert_same(data, kit.advance(0).other(type(kit.state), "second").kept())
-        with self.assertLogs("holdfast") as logs:
-            self.assert_read(Union[Paid, Cancelled, int], {"day": "2026-01-01"}, {"day": "2026-01-01"})
-        self.assertRegex(logs.output[0], "stays plain data.*fits several of Paid . Cancelled")
-
-    def test_stored_data_stays_plain_if_a_conversion_would_fail_or_change_it(self) -> None:
-        for hint, *stored in ((Path, "", "a//b/", "http://a", 1), (Fraction, 0.1, "0.50"), (complex, 1), (range, [1]),
-                              (Pair, (1, 2), [1], {"left": 1}), (deque[int], "ab", (1,), {"items": [1], "maxlen": 0}),
-                              (Counter[str], ["ab"]), (OrderedDict[str, int], [["a", 1]]), (Box[int], {"more": 1}),
-                              (OrderId, "o-1", "0" * 32), (NewType("Ids", list[Decimal]), [1.5], ["x"]),
-                              (Row, {"paid": {"day": "soon"}}), (Final[Size], "big", 3),
-                              (Event, {"day": "2026-01-01"}, {"__type__": "Sent", "value": 1}),
-                              (Union[Decimal, Paid], 1.5), (dict[Path, Path], {"a/": "./b"})):
-            for data in stored:
-                with self.subTest(hint=hint, data=data):
-                    self.assert_same(data, self.after_change(Any, data, hint))
-                    self.assert_same(data, self.after_change(hint, data, Any))
-
-    def test_what_would_come_back_as_something_else_is_refused(self) -> None:
-        self.assert_refused(Union[Box[Paid], Box[int]], Box([1]), "exactly one member")
-        self.assert_refused(typing.Iterable[Paid], {Paid(DAY)}, "another collection")
-        self.assert_refused(defaultdict[str, int], defaultdict(lambda: 5), "another factory")
-        self.assert_refused(OrderedDict, type("Cache", (OrderedDict,), {})(), "says OrderedDict")
-        self.assert_refused(Price, [DAY], "says Price")
-        self.assert_refused(Event, threading.Lock(), "it has a lock")
-        ring: Any = Box([])
-        ring.items.append(deque([ring]))
-        self.assert_refused(Box[deque[Box[Union[Box, deque]]]], ring, "")
+                self.assertRaisesRegex(TypeError, "cannot take these arguments",
+                                       holdfast.ActorKit(holder(hint), 1).actor.keep, data)
 
     def test_states_of_earlier_annotations_and_releases_are_read(self) -> None:
         self.assert_same(Paid(DAY), self.after_change(Paid, Paid(DAY), Union[Paid, Price]))

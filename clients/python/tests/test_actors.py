@@ -40,7 +40,7 @@ with holdfast.Manager() as m:
 THROTTLED_MAIL = """
 from unittest import mock
 
-class Sender(holdfast.Actor, type="sender", strict=True):
+class Sender(holdfast.Actor, type="sender"):
     def mail(self, mail_id: str) -> None:
         self.task(deliver)(mail_id[0], mail_id, "hello")
 

@@ -98,7 +98,7 @@ class VerdictsTest(DeployingCase):
             def charge():
                 raise holdfast.DoNotRetry("declined")
 
-            class Till(holdfast.Actor, type="deployed", strict=STRICT):
+            class Till(holdfast.Actor, type="deployed"):
                 def pay(self, cents: int): return cents
                 def deny(self): raise holdfast.Denied("no")
                 def start(self): self.task(charge, or_else=self.ended)()

@@ -24,7 +24,7 @@ TILL = """
     class Gift:
         sku: str
 
-    class Till(holdfast.Actor, type="deployed", strict=STRICT):
+    class Till(holdfast.Actor, type="deployed"):
         runs: int = 0
 
         def pay(self, cents: float = 0, price: Decimal = Decimal(0), size: Size = Size.SMALL, lines: list[Line] = [],
@@ -78,7 +78,7 @@ class KitKeysTest(DeployingCase):
 
     def test_the_kit_shows_the_state_and_the_entries_of_any_actor(self) -> None:
         module = self.load(TILL, """
-            class Book(holdfast.Actor, type="deployed_book", strict=STRICT):
+            class Book(holdfast.Actor, type="deployed_book"):
                 last: Optional[Line] = None
                 lines: holdfast.Entries[int, Line]
 
@@ -96,11 +96,3 @@ class KitKeysTest(DeployingCase):
     def test_refusals_are_exceptions_that_a_key_can_keep(self) -> None:
         for given, why in ("['SoldOut']", "list classes"), ("KeyError()", "list classes"), ("holdfast.Denied", "free"):
             self.assertRaisesRegex(TypeError, why, self.load, "class Till(holdfast.Actor, refusals=%s): ..." % given)
-
-    def test_a_base_class_keeps_its_own_keyword_refusals(self) -> None:
-        self.assertEqual(3, self.load("""
-            class Patient:
-                def __init_subclass__(cls, **options): cls._most = options.pop("refusals")
-
-            class Till(holdfast.Actor, Patient, refusals=3): ...
-            """).Till._most)

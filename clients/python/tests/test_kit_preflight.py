@@ -14,7 +14,7 @@ class KitPreflightTest(unittest.TestCase):
         def pay(cents: int) -> str:
             raise SystemExit
 
-        class Till(holdfast.Actor, type="checked_till", version=2, strict=True):
+        class Till(holdfast.Actor, type="checked_till", version=2):
             notes: Entries[int, str]
 
             def refund(self, cents: int) -> None:
@@ -41,7 +41,7 @@ class KitPreflightTest(unittest.TestCase):
         def pay(mills: Annotated[int, Formerly("cents")]) -> str:
             raise SystemExit
 
-        class Till(holdfast.Actor, type="checked_till", version=2, strict=True):
+        class Till(holdfast.Actor, type="checked_till", version=2):
             notes: Entries[int, str]
 
             def paid(self, mills: Annotated[int, Formerly("cents")], receipt: str) -> None:
@@ -52,7 +52,7 @@ class KitPreflightTest(unittest.TestCase):
             Till, accept=["checked_till.pay_out.mills@2", "checked_till.paid.mills@2"]).is_clean())
 
     def test_what_would_be_declined_is_a_problem(self) -> None:
-        class Till(holdfast.Actor, type="checked_till", strict=True):
+        class Till(holdfast.Actor, type="checked_till"):
             notes: Entries[str, str]
 
         self.assertRegex(str(self.kit.preflight(Till)),

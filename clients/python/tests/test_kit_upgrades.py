@@ -13,7 +13,7 @@ IN_EUROS = """
 @holdfast.task
 def collect(amount: int) -> None: ...
 
-class Dues(holdfast.Actor, type="dues", version=1, strict=STRICT):
+class Dues(holdfast.Actor, type="dues", version=1):
     amount: int = 0
     months: holdfast.Entries[str, int]
 

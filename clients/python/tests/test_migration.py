@@ -44,7 +44,7 @@ def in_euros(version: int, data: Dict[str, Any]) -> Dict[str, Any]:
     return {"euros": data["cents"] // 100}
 
 
-class Noted(holdfast.Actor, type="savings", strict=True):
+class Noted(holdfast.Actor, type="savings"):
     euros: int = 0
     note: str = "none"
     lines: Entries[int, NotedEuros]
@@ -55,7 +55,7 @@ class Noted(holdfast.Actor, type="savings", strict=True):
         return self.euros
 
 
-class Second(holdfast.Actor, type="savings", version=2, strict=True, changes_to="savings-changes"):
+class Second(holdfast.Actor, type="savings", version=2, changes_to="savings-changes"):
     cents: int = 0
     lines: Entries[int, Cents] = Entries.upgrade_with(in_cents).downgrade_with(in_euros)
     marks: Entries[str, int]
@@ -108,7 +108,7 @@ class Mended(Second, type="savings", version=2):
         return self.cents
 
 
-class First(holdfast.Actor, type="savings", strict=True):
+class First(holdfast.Actor, type="savings"):
     euros: int = 0
     lines: Entries[int, Euros]
 

@@ -31,7 +31,7 @@ T = TypeVar("T")
 if is_installed("pydantic"):
     from pydantic import BaseModel, EmailStr, Field, HttpUrl, RootModel, SecretStr, create_model
 
-    class Line(BaseModel, frozen=True, strict=True):
+    class Line(BaseModel, frozen=True):
         sku: str = Field(alias="SKU")
         price: Decimal = Field(Decimal(1), gt=0)
 
@@ -79,10 +79,9 @@ class PydanticTest(HolderCase):
         self.assert_read(Line, {"SKU": "tea", "price": "1.10"}, LINE)
         self.assert_read(Union[Order, Line], {"SKU": "tea", "price": Decimal("1.10")}, LINE)
         offer, data = create_model("Offer", __base__=Line), {"SKU": "tea", "price": -4711}
-        with self.assertLogs("holdfast") as logs:
+        with self.assertRaisesRegex(TypeError, "price' is not valid: Input should be greater than 0") as caught:
             self.assert_read(offer, data, data)
-        self.assertRegex(logs.output[0], "stays plain data.* price: Input should be greater than 0")
-        self.assertNotIn("4711", logs.output[0])
+        self.assertNotIn("4711", str(caught.exception))
 
     def test_a_dict_of_0_3_stays_if_its_model_would_lose_or_change_a_part(self) -> None:
         for hint, data in ((Line, {}), (Line, {"SKU": "tea", "price": 1.5}), (Line, {"SKU": "tea", "more": 1}),
@@ -113,10 +112,9 @@ class PydanticTest(HolderCase):
         with mock.patch.object(sys.modules[__name__], "Line", more):
             self.assertEqual(more(SKU="tea", price=LINE.price), from_call(pickle.loads(data), more))
 
-    def test_data_stays_plain_under_a_class_that_cannot_validate_it(self) -> None:
-        self.assert_read(BaseModel, {"sku": "tea"}, {"sku": "tea"})
+    def test_data_is_refused_for_a_class_that_cannot_validate_it(self) -> None:
         with mock.patch.dict(sys.modules, email_validator=None):
-            self.assert_read(EmailStr, "ann@shop.example", "ann@shop.example")
+            self.assertRaises(TypeError, self.assert_read, EmailStr, "ann@shop.example", None)
 
     def test_a_default_may_be_its_field(self) -> None:
         self.assertEqual([], holdfast.ActorKit(holder(list[Line], Field(default_factory=list)), 1).actor.kept())
@@ -124,7 +122,7 @@ class PydanticTest(HolderCase):
 
 MODEL = "from pydantic import BaseModel, Field\nclass Line(BaseModel):"
 BOOK = """
-class Book(holdfast.Actor, type="book", strict=STRICT):
+class Book(holdfast.Actor, type="book"):
     lines: holdfast.Entries[int, Line]
 
     def add(self, number: int, line: Line) -> bool:
@@ -142,7 +140,7 @@ PAYMENT = """
 def charge() -> %s:
     return %s
 
-class Till(holdfast.Actor, type="deployed", strict=STRICT, changes_to="changes"):
+class Till(holdfast.Actor, type="deployed", changes_to="changes"):
     seen: str = ""
     def pay(self): self.task(charge, then=self.paid)()
     def paid(self, result: %s): self.seen = repr(result)
@@ -164,7 +162,7 @@ class Box(BaseModel):
 class Bag:
     line: Line
 
-class Shop(holdfast.Actor, type="deployed", strict=STRICT):
+class Shop(holdfast.Actor, type="deployed"):
     def take(self, given: %s): return given
 """
 PATCHES = """
@@ -192,7 +190,7 @@ seen = []
 def echo(patch: Patch) -> Patch:
     return patch
 
-class Desk(holdfast.Actor, type="desk", strict=STRICT):
+class Desk(holdfast.Actor, type="desk"):
     latest: Optional[Patch] = None
     all: holdfast.Entries[int, Patch]
     ticket: Optional[Ticket] = None
@@ -215,7 +213,7 @@ class Desk(holdfast.Actor, type="desk", strict=STRICT):
 
 
 @needs("pydantic")
-class StrictVersionsTest(DeployingCase):
+class VersionsTest(DeployingCase):
     def test_pickles_follow_the_rule(self) -> None:
         self.assert_pickles_follow_the_rule(MODEL)
 
@@ -237,10 +235,9 @@ class StrictVersionsTest(DeployingCase):
             with self.subTest(given):
                 self.assertEqual([given] * 4, [each.model_dump(exclude_unset=True) for each in module.seen])
                 stored = [each.model_dump(exclude_unset=True) for each in (kit.state.latest, kit.state.all[1])]
-                self.assertEqual([given if self.strict else module.Patch(**given).model_dump()] * 2, stored)
-                self.assertEqual(self.strict, not any("unset fields of Patch" in each for each in kit.warnings()))
+                self.assertEqual([given] * 2, stored)
 
-    def test_a_continuation_without_the_model_gets_every_field_unless_the_class_is_strict(self) -> None:
+    def test_a_continuation_without_the_model_gets_only_the_set_fields(self) -> None:
         for hint, returned, made in (("Any", "Line", "%s"), ("dict[str, Any]", "dict[str, Line]", "{'a': %s}"),
                                      ("list", "list[Line]", "[%s]"), ("object", "Optional[Line]", "%s")):
             module = self.load(MODEL + PAYMENT % (returned, made % "Line(id=1)", hint))
@@ -248,8 +245,7 @@ class StrictVersionsTest(DeployingCase):
             kit.stub(module.charge, module.charge)
             kit.actor.pay()
             with self.subTest(hint):
-                self.assertEqual(made % ({"id": 1} if self.strict else {"id": 1, "error": None}),
-                                 kit.advance(0).state.seen)
+                self.assertEqual(made % {"id": 1}, kit.advance(0).state.seen)
 
     @starts_hosts
     def test_a_host_says_which_continuation_takes_a_result(self) -> None:
@@ -257,12 +253,12 @@ class StrictVersionsTest(DeployingCase):
         with holdfast.Manager() as m:
             changes = m.named("changes").Queue()
             m.actor(module.Till, 1).pay()
-            self.assertEqual(self.strict, "error" not in changes.get(timeout=LATEST_S)["state"]["seen"])
+            self.assertNotIn("error", changes.get(timeout=LATEST_S)["state"]["seen"])
 
-    def test_a_pickle_may_have_a_field_that_was_removed_before_schemas_were_stored(self) -> None:
+    def test_a_pickle_with_a_field_that_no_schema_knows_is_declined(self) -> None:
         for hint, made in (("Line", "%s"), ("list[Line]", "[%s]"), ("Union[Line, Box]", "%s"),
                            ("Box", "Box(line=%s)"), ("Bag", "Bag(line=%s)")):
-            for gained, shown in ("", "Line(sku='a')"), ("count: int = 1", "Line(sku='a', count=1)"):
+            for gained in "", "count: int = 1":
                 old = self.load(MODEL + AROUND_LINE % ("coupon: str", hint))
                 stored = pickle.dumps(eval(made % "Line(sku='a', coupon='x')", vars(old)))
                 new = self.load(MODEL + AROUND_LINE % (gained, hint))
@@ -273,20 +269,13 @@ class StrictVersionsTest(DeployingCase):
                     return turns.run(new.Shop, turn, [pickle.loads(data)], {}, *[mock.Mock()] * 3).result
                 with self.subTest(hint=hint, gained=gained):
                     self.assertRaisesRegex(Mismatch, "coupon", take, stored, names=["given"])  # from a newer sender
-                    if self.strict:
-                        self.assertRaisesRegex(Mismatch, "coupon", take, stored)
-                    else:
-                        forwarded = pickle.dumps(take(stored))
-                        self.assertEqual(made % shown, repr(take(forwarded, names=["given"])))
+                    self.assertRaisesRegex(Mismatch, "coupon", take, stored)
 
     def test_data_that_no_known_version_has_written_is_not_left_to_one(self) -> None:
         for hint, part in ("Cell", [1, 2]), ("Union[Visa, Cash]", {"kind": "gift"}):
             shop = self.load(PARTS, MODEL + AROUND_LINE % ("part: " + hint, "Line")).Shop
             take, given = holdfast.ActorKit(shop, 1).actor.take, {"sku": "a", "part": part}
-            if self.strict:
-                self.assertRaisesRegex(TypeError, "part", take, given)
-            else:
-                self.assertEqual(given, take(given))
+            self.assertRaisesRegex(TypeError, "part", take, given)
 
     def test_a_waiting_task_keeps_a_default_that_changes(self) -> None:
         module = self.load(PATCHES)
@@ -300,8 +289,7 @@ class StrictVersionsTest(DeployingCase):
         ticket.tags.append("late")
         kit.actor.file(ticket)
         self.assertEqual(ticket, kit.state.ticket)
-        self.assertEqual({"kind", "id", "tags"} | (set() if self.strict else {"level"}),
-                         kit.state.ticket.model_fields_set)
+        self.assertEqual({"kind", "id", "tags"}, kit.state.ticket.model_fields_set)
 
     def test_validators_complete_the_pickle_of_an_earlier_version(self) -> None:
         old = "from pydantic import model_validator\n" + MODEL + "\n    net: int = 0\n"
@@ -315,7 +303,7 @@ class StrictVersionsTest(DeployingCase):
     @model_validator(mode="before")
     def convert(cls, data):
         return {"cents": 100 * data["net"]} if "net" in data else data"""
-        for new, wanted in (derived, "net=1 gross=2"), (converted, "would lose" if self.strict else "cents=100"):
+        for new, wanted in (derived, "net=1 gross=2"), (converted, "would lose"):
             with self.subTest(wanted):
                 self.assertIn(wanted, str(self.through_pickle(old, "Line(net=1)", new, False)))
 
@@ -397,10 +385,6 @@ class StrictVersionsTest(DeployingCase):
                                  [book.shown(cents) for cents in range(1, 21)])
 
 
-class NotStrictVersionsTest(StrictVersionsTest):
-    strict = False
-
-
 MODELS = """
 import pydantic
 from pydantic import AwareDatetime, BaseModel, Field, NaiveDatetime, PositiveInt
@@ -417,19 +401,19 @@ MODEL_CASES = [
     *cases("Order", ("Order(counts=[1])",), (("{'counts': ['1']}", "Order(counts=[1])"),), ("{'counts': [1, 0]}",),
            path=".counts.1"),
     *cases("Seat", ("Seat(1)",), (("{'number': 1, 'Row': 'b'}", "Seat(1, Row='b')"),)),
-    Case("Seat", "{'number': 0}", REFUSED, "unchecked(Seat, number=0, row='a')", True, ".number"),
-    Case("Seat", "{'number': '1'}", "Seat(1)", "unchecked(Seat, number='1', row='a')", True),
-    *cases("AwareDatetime", loose=("'2026-01-02T00:00:00'",)),
+    Case("Seat", "{'number': 0}", REFUSED, ".number"),
+    Case("Seat", "{'number': '1'}", "Seat(1)"),
+    *cases("AwareDatetime", wrong=("'2026-01-02T00:00:00'",)),
 ]
 
 
 @needs("pydantic")
-class StrictArgumentsTest(ArgumentsCase):
+class ArgumentsTest(ArgumentsCase):
     def test_each_type_takes_converts_or_refuses_its_input(self) -> None:
         self.cross(MODEL_CASES, TYPES + MODELS)
 
     def test_constraints_apply_outside_a_model(self) -> None:
-        for case in cases("Annotated[int, Field(gt=0)]", ("1",), loose=("0",)):
+        for case in cases("Annotated[int, Field(gt=0)]", ("1",), wrong=("0",)):
             for place in PLACES[0], PLACES[2], PLACES[4]:
                 self.check(case, MODELS, place)
 
@@ -440,10 +424,6 @@ class StrictArgumentsTest(ArgumentsCase):
     def test_the_schema_names_the_positions_of_a_named_tuple_in_a_model(self) -> None:
         module, _ = self.shop("Trip", TYPES + MODELS, "class Trip(BaseModel):\n    start: Pair")
         self.assertEqual(["day"], described(module.Shop)["rules"]["schema"]["$defs"]["Pair"].get("x-positions"))
-
-
-class NotStrictArgumentsTest(StrictArgumentsTest):
-    strict = False
 
 
 @needs("pydantic")

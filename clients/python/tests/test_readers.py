@@ -11,7 +11,7 @@ from holdfast.errors import BadArguments
 from .host import starts_hosts
 
 
-class Tenths(holdfast.Actor, type="meter", version=2, strict=True):
+class Tenths(holdfast.Actor, type="meter", version=2):
     battery: int = 0
     town: Annotated[str, holdfast.Formerly("city")] = ""
     readings: Entries[int, int] = Entries.upgrade_with(lambda _, percent: percent * 10)
@@ -34,18 +34,18 @@ class Reversible(Tenths, type="meter", version=2):
         return {"battery": state["battery"] // 10, "city": state["town"]}
 
 
-class OnlyDeclared(holdfast.Actor, type="meter", version=2, strict=True):
+class OnlyDeclared(holdfast.Actor, type="meter", version=2):
     battery: int = 0
     town: str = ""
 
 
-class Wider(holdfast.Actor, type="meter", strict=True):
+class Wider(holdfast.Actor, type="meter"):
     battery: int = 0
     city: str = ""
     tariff: str = "basic"
 
 
-class Percent(holdfast.Actor, type="meter", strict=True):
+class Percent(holdfast.Actor, type="meter"):
     battery: int = 0
     city: str = ""
     readings: Entries[int, int]

@@ -10,7 +10,7 @@ from .host import PACKAGES, starts_hosts
 
 GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "history.md"
 DAMAGE = """
-class Account(holdfast.Actor, type="account", strict=True):
+class Account(holdfast.Actor, type="account"):
     charges: list[int] = []
 
     def charge(self, cents: int) -> None:

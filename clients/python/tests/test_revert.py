@@ -17,11 +17,11 @@ class Jar(holdfast.Actor, type="jar", version=%d):
         self.coins[key + 1] = 3
         return self.coins.get(key)
 """
-IN_EUROS, IN_CENTS = JAR % (1, ""), JAR % (2, "")
+IN_EUROS, IN_CENTS = JAR.replace("def upgrade", "def _unused") % (1, ""), JAR % (2, "")
 UPGRADING = JAR % (2, "= holdfast.Entries.upgrade_with(lambda version, euros: 100 * euros)")
 
 
-class Diary(holdfast.Actor, type="diary", strict=True):
+class Diary(holdfast.Actor, type="diary"):
     days: int = 0
     pages: Entries[int, str]
 

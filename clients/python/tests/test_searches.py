@@ -33,7 +33,7 @@ class Address:
     city: str
 
 
-class Purchase(Actor, type="purchase", strict=True,
+class Purchase(Actor, type="purchase",
                indexes=[("customer", "placed"), ("status", "total"), ("tags", "items")]):
     customer: str = ""
     status: Status = Status.OPEN
@@ -52,7 +52,7 @@ class Purchase(Actor, type="purchase", strict=True,
             setattr(self, name, readers[name](value) if value and name in readers else value)
 
 
-class Sample(Actor, type="sample", strict=True):
+class Sample(Actor, type="sample"):
     """Has the types that the contract leaves out."""
 
     day: date = date.min
@@ -81,7 +81,7 @@ class Sample(Actor, type="sample", strict=True):
         self.marks = set(range(n))
 
 
-class Tagged(Actor, type="tagged", strict=True,
+class Tagged(Actor, type="tagged",
              indexes=[("terms",), ("states",), ("days",), ("prices",), ("ids",), ("names",)]):
     terms: list[timedelta] = []
     states: set[Status] = set()
@@ -95,16 +95,12 @@ class Tagged(Actor, type="tagged", strict=True,
             setattr(self, name, elements)
 
 
-class Loose(Sample, type="loose_sample", strict=False):
-    pass
-
-
-del defined["purchase"], defined["sample"], defined["loose_sample"]  # or other tests' private hosts would run them
+del defined["purchase"], defined["sample"]  # or other tests' private hosts would run them
 del defined["tagged"]
 ELEMENTS: dict[str, Any] = {"states": {Status.OPEN, Status.PAID}, "days": frozenset([NOON.date()]),
                             "prices": (Decimal("1.0"), Decimal(1)), "ids": [UUID(int=1)], "names": ["ann", None],
                             "terms": [timedelta(hours=1)]}
-KEYS = {Purchase: list(CONTRACT["states"]), Sample: "012", Loose: "012", Tagged: "ab"}
+KEYS = {Purchase: list(CONTRACT["states"]), Sample: "012", Tagged: "ab"}
 # For each path, what a program or a person may compare it with. The last values of most are slips.
 COMPARED: dict[str, list[Any]] = {
     "day": [date(2026, 12, 2), "2026-12-02", "2.12.2026"], "at": [NOON, "2026-12-01T14:00+01:00", "today"],
@@ -116,7 +112,7 @@ COMPARED: dict[str, list[Any]] = {
 
 
 def filled_kit() -> ActorKit[Purchase]:
-    kit = ActorKit(Purchase, "a", Sample, Loose, Tagged)
+    kit = ActorKit(Purchase, "a", Sample, Tagged)
     fill(kit.other)
     return kit
 
@@ -235,7 +231,7 @@ class HostContractTest(KitContractTest):
             for operator, value in itertools.product(("=", "!=", ">"), values):
                 asked.append({"where": [(path, operator, value)]})
                 asked += [{"where": path + operator + value}] if isinstance(value, str) else []
-            for kind, each in itertools.product([Sample, Loose] if path == "code" else [Sample], asked):
+            for kind, each in itertools.product([Sample], asked):
                 with self.subTest(kind.__name__, **each):
                     self.assertEqual(answer(self.source, kind, **each), answer(kit, kind, **each))
 
@@ -272,7 +268,7 @@ def refusal(indexes: Any, base: Any = Sample) -> str:
 
 class VersionsTest(unittest.TestCase):
     def test_a_cursor_is_not_compared_with_the_values_of_another_version(self) -> None:
-        class Euros(Actor, type="priced", strict=True):
+        class Euros(Actor, type="priced"):
             price: int = 0
 
             def set(self, price: int) -> None:
@@ -302,15 +298,3 @@ class IndexesTest(unittest.TestCase):
             for indexes in wrong:
                 self.assertIn(says, refusal(indexes))
         self.assertIn("more than one list", refusal([("days", "ids")], Tagged))
-        self.assertIn("strict=True", refusal([("day",)], Loose))
-
-    def test_a_base_class_keeps_its_own_keyword_of_that_name(self) -> None:
-        class Named:
-            def __init_subclass__(cls, indexes: Any = None) -> None:
-                cls._own = indexes
-
-        class Popped:
-            def __init_subclass__(cls, **keywords: Any) -> None:
-                cls._own = keywords.pop("indexes", None)
-        for base in Named, Popped:
-            self.assertEqual("mine", type("Both", (Actor, base), {}, indexes="mine")._own)

@@ -110,13 +110,9 @@ class ShownTest(HttpCase):
                     self.assertEqual(wanted, tagged)
                 if name.startswith(("subclass", "excluded", "private", "login", "dataclass")):
                     self.assertEqual(value, self.from_python("profile/1", name))
-                    self.assertEqual(wanted, self.over_http("lenient/1", name))
                 self.assertEqual(value, self.from_python("profile/3", name))
                 self.assert_shown_without_a_worker("profile/3", name)
         self.assertIsInstance(self.ask("actors/profile/1/share", "")["result"]["$foreign"]["parts"], list)
-        self.assertEqual(CASES["dict"][1], self.over_http("lenient/1", "dict"))
-        self.assertEqual("tests.profiles.User",
-                         self.over_http("lenient/1", "subclass", "?tagged=true")["$foreign"]["type"])
 
     def test_a_user_gets_the_annotated_class(self) -> None:
         self.stack.enter_context(self.worker())

@@ -168,7 +168,7 @@ class HostTest(unittest.TestCase):
                               ("stage=PAID", []), ([("total", ">", Decimal("0.5")), "count!=30"], [2]),
                               ([("total", "<", Decimal(9))], [1, 2]), ({"term": timedelta(days=2)}, [2]),
                               ([("placed", ">=", NOON + timedelta(days=2))], [2, 30]), ({"town": Town("X")}, []),
-                              ([("placed", ">=", "2026-12")], [1, 2, 30]), ([("placed", "<", "2026-12")], []),
+                              ([("placed", ">=", "2026-12-01")], [1, 2, 30]), ([("placed", "<", "2026-12-01")], []),
                               ({"placed": (NOON + timedelta(days=2)).astimezone(BERLIN).replace(fold=1)}, [2])]:
             self.assertEqual([(self.key + str(count), count) for count in counts],
                              [(key, sale.count) for key, sale in self.m.states(Sale, where, prefix=self.key)], where)

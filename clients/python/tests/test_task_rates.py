@@ -23,7 +23,7 @@ MAILER = """
     def mail(number: int, tenant: str = "a") -> None:
         provider(number, tenant)
 
-    class Mailer(holdfast.Actor, type="deployed", strict=STRICT):
+    class Mailer(holdfast.Actor, type="deployed"):
         def post(self, count: int, *args: str, **named: str) -> None:
             for number in range(count):
                 self.task(mail, then=self.sent, or_else=self.lost)(number, *args, **named)

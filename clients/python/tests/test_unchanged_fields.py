@@ -17,7 +17,7 @@ class Address:
     city: str
 
 
-class Euros(Actor, type="tab", strict=True, indexes=[("to.city", "placed")]):
+class Euros(Actor, type="tab", indexes=[("to.city", "placed")]):
     to: Optional[Address] = None
     placed: Decimal = Decimal(0)
     total: int = 0

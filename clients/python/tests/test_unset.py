@@ -39,7 +39,7 @@ seen = []
 def echo(given: HINT) -> HINT:
     return given
 
-class Deal(holdfast.Actor, type="deal", strict=STRICT, changes_to="changes"):
+class Deal(holdfast.Actor, type="deal", changes_to="changes"):
     kept: Optional[HINT] = None
     all: holdfast.Entries[int, HINT]
     def keep(self, given: HINT): self.kept = self.all[1] = given
@@ -168,7 +168,7 @@ class UnsetTest(DeployingCase):
     def test_an_upgrade_sees_no_note_and_sets_what_it_changes(self) -> None:
         kit = holdfast.ActorKit(self.load(TERMS, PLAIN).Deal, 1)
         kit.actor.keep({})
-        new = self.load(LATER, PLAIN.replace("STRICT", "STRICT, version=2") + """
+        new = self.load(LATER, PLAIN.replace("Actor,", "Actor, version=2,") + """
     @classmethod
     def upgrade(cls, version, state):
         state["kept"]["rate"] = sum(state["kept"].values())
@@ -179,7 +179,7 @@ class UnsetTest(DeployingCase):
         around = AROUND % ("int", "list[Terms]")
         kit = holdfast.ActorKit(self.load(TERMS, around).Deal, 1)
         kit.actor.keep(given)
-        return kit.restart(self.load("import copy, json", terms, around.replace("STRICT", "STRICT, version=2") + """
+        return kit.restart(self.load("import copy, json", terms, around.replace("Actor,", "Actor, version=2,") + """
     @classmethod
     def upgrade(cls, version, state): return {"kept": %s}""" % kept).Deal).state.kept
 
@@ -210,7 +210,7 @@ class UnsetTest(DeployingCase):
         kit = holdfast.ActorKit(self.load(TERMS, PLAIN).Deal, 1)
         kit.actor.keep({"rate": 1})
         kit.restart(self.load("""
-            class Deal(holdfast.Actor, type="deal", strict=True, version=2):
+            class Deal(holdfast.Actor, type="deal", version=2):
                 days: int = 0
                 rate: int = 0
                 limit: int = 5

@@ -21,7 +21,7 @@ class Floor:
 holdfast.register_conversion(Floor, lambda floor: {"level": floor.level}, lambda data: Floor(**data))
 
 
-class Room(holdfast.Actor, type="web_room", strict=True):
+class Room(holdfast.Actor, type="web_room"):
     free_on: Optional[datetime.date] = None
     floor: Optional[Floor] = None
     guests: holdfast.Entries[int, str]

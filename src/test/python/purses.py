@@ -6,7 +6,7 @@ from pathlib import Path
 import holdfast
 
 
-class Purse(holdfast.Actor, type="python_purse", strict=True):
+class Purse(holdfast.Actor, type="python_purse"):
     paid: int = 0
 
     def pay(self, amount: int, note: str) -> int:

@@ -10,7 +10,7 @@ def await_file(name: str) -> None:
         time.sleep(0.02)
 
 
-class Tally(holdfast.Actor, type="tally", version=1, strict=True):
+class Tally(holdfast.Actor, type="tally", version=1):
     count: int = 0
 
     def add(self) -> int:

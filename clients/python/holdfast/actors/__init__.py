@@ -18,11 +18,9 @@ from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
 from .data.formerly import Formerly as Formerly
 from .data.forms import PLAIN
-from .data.rules import Rules, rules_of
 from .data.state_forms import restore, state_of
 from .data.values import register_conversion as register_conversion
 from .entries import Entries as Entries
-from .names import Yielding, keywords_of
 from .paths import indexes_in
 from .pydantic_hooks import PydanticHook, schema_hook, serializer_hook
 from .refusals import Refusals, refusals_of
@@ -36,7 +34,7 @@ P = TypeVar("P", bound=Proxy)
 F = TypeVar("F", bound=Callable[..., Any])
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
-_YIELDING = ("request", "task", "cancel_task")  # classes from before these methods may have members with their names
+_YIELDING = ("request", "task", "cancel_task")  # common words, which a class may use for members of its own
 _LONGEST_NAME = 200
 _USED = (Use.TESTED, Use.STORED)
 _USE_THEN = "Name a method with then=, which gets the result"
@@ -101,17 +99,17 @@ class Effects:
         with self._lock:
             self.has_ended = True
 
-    def require_calls(self, method: str, rules: Rules) -> None:
+    def require_calls(self, method: str) -> None:
         """When the method has returned: it must have made each call that it has begun."""
         if self.unmade:
             raise TypeError("%s() has begun a request or a task, but made no call of it; write it as %s. The call had "
                             "no effect" % (method, min(self.unmade.values())))
         if self.unset:
-            _doubt(rules, "%s() has begun the reminder %r, but called no method of it, so it is not set. Write it as "
-                   "self.remind(name, when).method()" % (method, min(self.unset)))
+            raise TypeError("%s() has begun the reminder %r, but called no method of it, so it is not set. Write it as "
+                            "self.remind(name, when).method()" % (method, min(self.unset)))
         if self.unasked:
-            _doubt(rules, "%s() has used %s without brackets, which is a function and not the answer. Call it"
-                   % (method, min(self.unasked.values())))
+            raise TypeError("%s() has used %s without brackets, which is a function and not the answer. Call it"
+                            % (method, min(self.unasked.values())))
 
     def send(self, to_actor: bool, call: Message, method: Optional[Method]) -> None:
         with self:
@@ -141,15 +139,10 @@ class Effects:
         return wait(get)
 
 
-def _doubt(rules: Rules, risk: str) -> None:
-    rules.doubt(TypeError(risk), risk)
-
-
-def _check_result(rules: Rules, use: Use, expression: str, instead: str) -> None:
-    """A correct program may store that None, or test it in a branch that it never needs."""
+def _check_result(use: Use, expression: str, instead: str) -> None:
     if use in _USED:
-        _doubt(rules, "the result of %s is used, but it is always None, because that call runs after this method. %s"
-               % (expression, instead))
+        raise TypeError("the result of %s is used, but it is always None, because that call runs after this method. %s"
+                        % (expression, instead))
 
 
 def _names(call: Message, method: Optional[Method]) -> List[str]:
@@ -187,13 +180,13 @@ def _has_mark(method: Any, name: str, depth: int) -> bool:
 
 
 class Actor:
-    """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", strict=True)`. Its annotated
-    attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
-    With `strict=True`, which subclasses inherit, a change that would not be stored is refused. Without it, the change
-    causes a warning. `version=2` has upgrade() convert earlier states, and a classmethod
+    """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart")`. Its annotated attributes are its
+    state, and its public methods are its operations. A method takes effect whole or not at all. A change that would
+    not be stored is refused. `strict=True` is allowed, and has no effect.
+    `version=2` has upgrade() convert earlier states, and a classmethod
     `downgrade(cls, version, state)` converts them back for `holdfast migrate --to`.
     With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
-    `changes_to="cart-changes"`, each change of a state is put into that queue. A strict class can have
+    `changes_to="cart-changes"`, each change of a state is put into that queue. A class can have
     `indexes=[("customer", "placed")]`, which make searches fast. With `refusals=[SoldOut]`, the repeat of a call with
     an idempotency key gets only these exceptions again; any other leaves the key free. With
     `unchanged_fields=["customer", "placed"]`, conversions must keep these fields, and their indexes also serve earlier
@@ -208,32 +201,25 @@ class Actor:
     _holdfast_indexes: ClassVar[List[List[str]]] = []
     _holdfast_unchanged: ClassVar[Dict[str, int]] = {}
     _holdfast_refusals: ClassVar[Optional[Refusals]] = None
-    _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
     __get_pydantic_core_schema__: ClassVar[Any] = PydanticHook(schema_hook)
     __pydantic_serializer__: ClassVar[Any] = PydanticHook(serializer_hook)
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
-                          changes_to: Optional[str] = None, strict: Optional[bool] = None,
+                          changes_to: Optional[str] = None, strict: bool = True,
                           indexes: Optional[Sequence[Sequence[str]]] = None,
                           refusals: Union[Type[BaseException], Sequence[Type[BaseException]], None] = None,
                           unchanged_fields: Union[Sequence[str], Dict[str, int], None] = None,
                           **others: Any) -> None:
-        given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict,
-                                 "indexes": indexes, "refusals": refusals, "unchanged_fields": unchanged_fields}
-        theirs = keywords_of(cls.__mro__[cls.__mro__.index(Actor) + 1:], given)
-        super().__init_subclass__(**others, **theirs)
-        time_limit, changes_to, strict, indexes, refusals, unchanged_fields = (
-            None if name in theirs else each for name, each in given.items())
+        super().__init_subclass__(**others)
+        if strict is not True:
+            raise TypeError("%s has strict=%r, but every class is strict. Remove that keyword, run your tests, and run "
+                            "'holdfast preflight' on your data; see docs/upgrading.md" % (cls.__name__, strict))
         cls._holdfast_refusals = refusals_of(cls, refusals)
         if indexes is not None:
             cls._holdfast_indexes = indexes_in(cls.__name__, indexes)
         if unchanged_fields is not None:
             cls._holdfast_unchanged = unchanged_in(cls.__name__, unchanged_fields)
-        if strict is not None:
-            if not isinstance(strict, bool):
-                raise TypeError("%s has strict=%r; use True or False" % (cls.__name__, strict))
-            cls._holdfast_strict = strict
         if changes_to is not None:
             if not is_name(changes_to):
                 raise TypeError("%s has changes_to=%r; use the name of a queue: 1 to 255 printable characters, without "
@@ -380,7 +366,7 @@ class Actor:
         method = function.method
 
         def note(*args: Any, **named: Any) -> None:
-            _check_result(rules_of(self.__class__), use_of_result(), "self.task(%s)(…)" % function.name, _USE_THEN)
+            _check_result(use_of_result(), "self.task(%s)(…)" % function.name, _USE_THEN)
             with self._running() as effects:
                 effects.unmade.pop(note, None)
                 method.require_fit(args, named)
@@ -448,10 +434,6 @@ class Actor:
         return self._effects
 
 
-for _name in _YIELDING:
-    setattr(Actor, _name, Yielding(Actor, vars(Actor)[_name]))
-
-
 def split(args: Any) -> Tuple[Any, Dict[str, Any]]:
     """The arguments of a Message: by position, and by name."""
     return ((), args) if isinstance(args, dict) else (args, {})
@@ -514,10 +496,10 @@ class _Sender(Recorder):
                  use: Use = Use.OTHER) -> None:
         """@param use: what the method does with this recorder"""
         super().__init__(target, key, take, waits=verb != "ask")
-        self._verb, self._rules, self._effects = verb, rules_of(actor.__class__), actor._effects
+        self._verb, self._effects = verb, actor._effects
         if use is Use.DROPPED:
-            _doubt(self._rules, "self.%s(…) only names the target, so nothing is called. Write it as "
-                   "self.%s(…).method(…)" % (verb, verb))
+            raise TypeError("self.%s(…) only names the target, so nothing is called. Write it as "
+                            "self.%s(…).method(…)" % (verb, verb))
 
     def __getattr__(self, op: str) -> Callable[..., Any]:
         record, use = super().__getattr__(op), use_of_attribute()
@@ -528,12 +510,12 @@ class _Sender(Recorder):
 
         def call(*args: Any, **named: Any) -> Any:
             if self._waits:
-                _check_result(self._rules, use_of_result(), expression + "(…)", _INSTEAD[self._verb])
+                _check_result(use_of_result(), expression + "(…)", _INSTEAD[self._verb])
                 return record(*args, **named)
             unasked.pop(record, None)
             answer = record(*args, **named)
             if inspect.isawaitable(answer) and use_of_result() is Use.TESTED:
-                _doubt(self._rules, "%s(…) is tested without await, so the test does not see the answer. In an async "
-                       "method, write await before it" % expression)
+                raise TypeError("%s(…) is tested without await, so the test does not see the answer. In an async "
+                                "method, write await before it" % expression)
             return answer
         return call

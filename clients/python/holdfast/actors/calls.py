@@ -21,10 +21,9 @@ from .data.hints import hints_of, signature_of
 from .data.pickles import StandIn, classes_in, opened, own_error
 from .data.places import FIELD, ITEM, VALUE, section
 from .data.reading import Misfit, Reader, names_by_position
-from .data.rules import rules_of
 from .data.shapes import MISSING, Field, Record, field_of, is_model
 from .data.shown import with_shown
-from .data.unset import left_out_of_calls, within_limit
+from .data.unset import NOTED, every_unset, within_limit
 from .data.values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 from .own_errors import error_in
 
@@ -49,8 +48,6 @@ class Method:
     def __init__(self, function: Callable[..., Any], name: str, kind: Any = None, formerly: Sequence[str] = ()) -> None:
         """@param kind: the class of the method; None for a task"""
         has_self = kind is not None
-        # Then values pass as they are, except those of a continuation, which 0.3 lacked.
-        self.has_forms_of_0_3 = has_self and rules_of(kind).has_forms_of_0_3
         self.op, self.formerly, self._kind = name, formerly, kind
         self.name, self._self = "%s.%s" % (kind.__name__, name) if has_self else name, (None,) * has_self
         self._place, self._result_place = (section("operations" if has_self else "tasks", (name, *formerly), part)
@@ -59,8 +56,7 @@ class Method:
         self._outermost = signature_of(function, follow_wrapped=False)  # a decorator may add arguments
         self._is_wrapped = self._outermost.parameters.keys() != self.signature.parameters.keys()
         self._counts: Set[int] = set()  # of arguments by position that are known to fit
-        self._is_strict = has_self and rules_of(kind).is_strict  # version 0.4 ignored what only a type checker imports
-        hints = hints_of(function, imports=self._is_strict)
+        hints = hints_of(function, imports=has_self)
         self.result = hints.pop("return", Any)
         self._converts = any(map(converts, hints.values()))
         self._by_position: List[Any] = []
@@ -81,7 +77,7 @@ class Method:
         kinds = {each.kind for each in self.signature.parameters.values()}
         self._takes_more = inspect.Parameter.VAR_POSITIONAL in kinds
         self.parameters = Record(function, False,
-                                 lambda: self._fields(hints, hints_of(function, True, self._is_strict)),
+                                 lambda: self._fields(hints, hints_of(function, True, has_self)),
                                  inspect.Parameter.VAR_KEYWORD in kinds, self._is_wrapped)
 
     def _fields(self, hints: Dict[str, Any], annotated: Dict[str, Any]) -> Iterator[Field]:
@@ -124,14 +120,12 @@ class Method:
 
     def left_out_of_outcome(self, hint: Any) -> LeftOut:
         """A continuation that does not name the model gets a dict, in which nothing fills in the unset fields."""
-        if self._is_strict:
-            return left_out_of_calls(True, not self._classes.isdisjoint(filter(is_model, classes_in(hint))))
-        return lambda model: () if self._classes.isdisjoint(type(model).__mro__) else left_out_of_calls(False)(model)
+        return every_unset if self._classes.isdisjoint(filter(is_model, classes_in(hint))) else NOTED
 
     @property
     def needs_args_key(self) -> bool:
         """Whether a continuation must have ARGS, by which `received` knows that the actor itself has made the call."""
-        return self.has_forms_of_0_3 or self._is_strict and self._has_rules
+        return self._has_rules
 
     def names_of(self, count: int) -> List[str]:
         """What a waiting call keeps beside so many arguments by position. Empty if some of them have no name."""
@@ -142,11 +136,10 @@ class Method:
         self._outermost.bind(*self._self, *args, **named)
 
     def require_readable(self, args: Sequence[Any], named: Dict[str, Any], kind: Any, is_own: bool = False) -> None:
-        """A strict class would decline such a waiting call for ever, so the call that makes it fails instead.
+        """The class would decline such a waiting call for ever, so the call that makes it fails instead.
 
         @param is_own: whether `as_data` has made the arguments"""
-        if rules_of(kind).is_strict:
-            self._checked(args, named, kind, is_own or self._kind is None)
+        self._checked(args, named, kind, is_own or self._kind is None)
 
     def _checked(self, args: Sequence[Any], named: Dict[str, Any], kind: Any, is_own: bool) -> Arguments:
         if self._has_rules:  # which may change a part in place
@@ -163,11 +156,12 @@ class Method:
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool, is_stored: bool = False) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
         where they can, and `received` does not depend on the names of their classes."""
-        if not self._converts or self.has_forms_of_0_3:
+        if not self._converts:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
-        send = functools.partial(_to_call, left_out_of_calls(self._is_strict, is_stored),
-                                 can_be_pickled=can_be_pickled, needs_names=self._is_strict)
+        # The call of a client leaves unset fields out, because its repeat must match whatever the defaults are.
+        send = functools.partial(_to_call, NOTED if is_stored else every_unset, can_be_pickled=can_be_pickled,
+                                 needs_names=True)
 
         def repeatable(value: Any, hint: Any) -> Any:
             data = send(value, hint)
@@ -178,15 +172,14 @@ class Method:
                     return value
                 raise TypeError("%s cannot take these arguments: %s" % (self.name, misfit)) from None
             return data
-        return self._each(args, named, repeatable if self._is_strict and self._has_rules else send)
+        return self._each(args, named, repeatable if self._has_rules else send)
 
     def as_data(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments of a task or a continuation, as they are stored. Their rules run now, and not again."""
         kind = self._kind or running_class()
-        is_strict = kind is not None and rules_of(kind).is_strict
-        if is_strict and self._has_rules:
+        if kind is not None and self._has_rules:
             args, named = self._checked(args, named, kind, False)
-        store = functools.partial(_to_call, left_out_of_calls(is_strict))
+        store = functools.partial(_to_call, NOTED)
         return self._each(args, named, store) if self._converts else (args, named)
 
     def received(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
@@ -199,7 +192,6 @@ class Method:
         if not named and (*map(type, args),) in self.plain_calls and (
                 not names or names == self.positional[:len(args)]):
             return args, named
-        is_converted = ARGS in named or not self.has_forms_of_0_3
         is_own = self._kind is None or has_waited and ARGS in named
         try:
             if ARGS in named:
@@ -211,8 +203,7 @@ class Method:
                 self.require_fit(args, named)
                 if not named and len(args) <= len(self._by_position):
                     self._counts.add(len(args))
-            if is_converted:
-                args, named = self._read(args, named, reader, is_own)
+            args, named = self._read(args, named, reader, is_own)
         except Exception as error:
             why = error if type(error) in (TypeError, ValueError, Misfit) else repr(error)
             raise Mismatch("%s cannot take these arguments: %s" % (self.name, why),
@@ -228,22 +219,11 @@ class Method:
         """Arranges the arguments of another version for this signature."""
         if self._takes_more and len(args) > len(self.positional) and not (names and names[-1] in self._by_name):
             return args, reader.renamed(named, self.parameters, self._place)
-        if names and not reader.rules.is_strict and not self._are_of_a_version(names, reader):
-            reader.rules.warn("%s takes the arguments of a waiting call by position, because no known version has "
-                              "their names in that order. Use the same names in the sender" % self.name,
-                              if_strict="they are matched by name")
-            names = None
         if not names or len(names) != len(args):
             names = names_by_position(len(args), self.positional, reader, self._place)
         if names is None or named.keys() & names:
             return args, named  # the signature decides
         given = reader.renamed({**dict(zip(names, args)), **named}, self.parameters, self._place)
-        for name, own in zip(list(given)[:len(args)], () if reader.rules.is_strict else self.positional):
-            if name not in self.parameters.fields and own not in given and not reader.has_both(name, own, self._place):
-                reader.rules.warn("%s takes the argument '%s' of a waiting call as '%s', by its position. If it was "
-                                  "renamed, mark it with holdfast.Formerly, unless its unit or meaning changes"
-                                  % (self.name, name, own))
-                given[own] = given.pop(name)
         given, leading = dict(reader.arguments(given, self.parameters, self._place)), []
         for at, name in enumerate(self.positional):
             default = self.parameters.fields[name].default
@@ -252,11 +232,6 @@ class Method:
                 break
             leading.append(given.pop(name, default))
         return leading, given
-
-    def _are_of_a_version(self, names: Sequence[str], reader: Reader) -> bool:
-        """A sender may have a declaration of its own, such as a Java interface, whose names meant nothing in 0.4."""
-        return [self.parameters.former.get(name, name) for name in names] == self.positional[:len(names)] or any(
-            list(node.get("properties", ()))[:len(names)] == names for node in reader.others_at(self._place))
 
     def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader, is_own: bool) -> Arguments:
         if not named and (not args or not self._is_wrapped and tuple(map(type, args)) == self._plain_hints[:len(args)]):
@@ -273,7 +248,7 @@ class Method:
             try:
                 self.signature.bind(*self._self, *args, **named)
             except TypeError:  # the decorator adds arguments, so the annotations may be those of other positions
-                return reader.rules.apply(self._each, args, named, from_call)
+                return self._each(args, named, from_call)
         names = [*self.positional, *[None] * len(args)]
         return ([read(each, name, ITEM, self._more) for each, name in zip(args, names)],
                 {name: read(each, name if name in self._by_name else None, VALUE, self._more_named)
@@ -283,7 +258,7 @@ class Method:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation.
 
         @param left_out: of the result of a task. Any other result is whole, because its caller may lack a model"""
-        if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
+        if type(result) in PLAIN or not data_only and not converts(self.result):
             return result
         return _to_call(left_out, result, self.result, can_be_pickled=not data_only and _can_be_pickled(result))
 
@@ -292,15 +267,15 @@ class Method:
         return with_shown(result, self.result_sent(result, True), self.result)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
-        """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""
-        if self.has_forms_of_0_3 or self.result is Any or self.result in (type(data), type(None)) and (
+        """A result that does not fit stays data only if a decorator may have replaced it."""
+        if self.result is Any or self.result in (type(data), type(None)) and (
                 self.result in PLAIN):
             return data
         reader = Reader(self._kind, other_schemas, only_looks=True)
         try:
             return reader.read(data, self.result, self._result_place, from_call)
         except Misfit as misfit:
-            if reader.rules.is_strict and not self._is_wrapped:
+            if not self._is_wrapped:
                 raise TypeError("%s has taken effect, but this version of the class cannot read its result: %s"
                                 % (self.name, misfit)) from None
             return data

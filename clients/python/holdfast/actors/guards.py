@@ -6,11 +6,11 @@ import inspect
 import itertools
 import threading
 import types
+import typing
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from ..outages import tell
-from .data.hints import annotations_of
-from .data.rules import rules_of
+from .data.hints import annotations_of, hints_of_class
 from .data.values import COLLECTIONS, PLAIN, attributes, cached, converts, is_mutable
 
 MOST_WATCHED = 500  # items of one attribute that every call compares
@@ -30,8 +30,8 @@ class _Part(NamedTuple):
     saved: Any
     owner: Any
 
-    def has_changed(self, is_strict: bool) -> bool:
-        """Only a strict class has its own factory of a defaultdict called, because that may hand out ids."""
+    def has_changed(self, may_call: bool = True) -> bool:
+        """@param may_call: whether to call a program's own factory of a defaultdict, which may hand out ids"""
         try:
             if self.live == self.saved:
                 return False
@@ -40,7 +40,7 @@ class _Part(NamedTuple):
                 made = {name for name, each in live.items() if saved.get(name) is None and not _is_data(each)}
                 return {**live, **dict.fromkeys(made)} != {**saved, **dict.fromkeys(made)}  # such as a connection
             if type(self.live) is collections.defaultdict and self.live.default_factory and (
-                    is_strict or self.live.default_factory in (*PLAIN, *_MUTABLE)):
+                    may_call or self.live.default_factory in (*PLAIN, *_MUTABLE)):
                 blank = self.live.default_factory()  # reading adds such entries
                 return bool(self.saved != {key: item for key, item in list(self.live.items())
                                            if key in self.saved or item != blank})
@@ -109,11 +109,11 @@ def _refusal(kind: Any, name: str) -> TypeError:
                      "stored, begin its name with _. The call had no effect" % (name, kind.__name__))
 
 
-def _risk(name: str, is_shared: bool) -> str:
-    fate = ("all actors of the class in one worker share the change, and a restart loses it" if is_shared
-            else "the next call does not get the change")
-    return ("a method has changed '%s', which is not part of the state, so %s. Keep it in an annotated attribute, or "
-            "in a _name of the class body if it is a cache" % (name, fate))
+def _refusal_of_shared(kind: Any, name: str) -> TypeError:
+    return TypeError("the attribute '%s' of %s has changed, but it is not part of the state, so all actors of the "
+                     "class would share the change, and a restart would lose it. Keep it in an annotated attribute "
+                     "without _, and change that through self. If it is a cache, annotate it as a ClassVar. The call "
+                     "had no effect" % (name, kind.__name__))
 
 
 def _differ(one: Any, other: Any) -> bool:
@@ -125,17 +125,18 @@ def _differ(one: Any, other: Any) -> bool:
 
 class ClassWatch:
     """Watches what all actors of one class share. Nobody can tell which of several running calls has changed that, so
-    in a strict class all of them fail."""
+    all of them fail."""
 
     def __init__(self, kind: Any) -> None:
-        self._kind, self._rules = kind, rules_of(kind)
+        self._kind = kind
         self._bases = [base for base in kind.__mro__ if base is not object and "use_factory" not in vars(base)]
+        self._shared = {name for name, hint in hints_of_class(kind).items()
+                        if (typing.get_origin(hint) or hint) is typing.ClassVar}
         self._lock = threading.Lock()
         self._running = self._changes = 0
         self._changed = ""
         self._calls: Dict[str, int] = {}
         self.warned: Set[str] = set()  # or found to need no warning
-        self.outliving: Set[str] = set()  # attributes that every instance gets from its factory
         self.slots = [name for base in self._bases for name, each in vars(base).items()
                       if isinstance(each, types.MemberDescriptorType)]
         self.usual = frozenset((*attributes(kind), *_OF_ACTOR))  # members of an instance that need no watch
@@ -145,10 +146,8 @@ class ClassWatch:
         count = self._calls[method] = self._calls.get(method, 0) + 1
         return count <= THOROUGH_CALLS
 
-    def begin(self, is_thorough: bool) -> Optional[int]:
+    def begin(self, is_thorough: bool) -> int:
         """What has changed while no call ran, the program has set on purpose. @return the argument for end()"""
-        if self._changes and not is_thorough and not self._rules.is_strict:
-            return None  # the class has its warning, and may change what it shares in every call
         with self._lock:
             if not self._running and (self._has_other_members() or (self._small or self._large)
                                       and self._changed_parts(is_thorough)):
@@ -156,25 +155,19 @@ class ClassWatch:
             self._running += 1
             return self._changes
 
-    def end(self, begun: Optional[int], is_thorough: bool) -> Optional[TypeError]:
-        """Undoes the changes of a strict class, so that no other actor sees them. @return why the call fails"""
-        if begun is None:
-            return None
+    def end(self, begun: int, is_thorough: bool) -> Optional[TypeError]:
+        """Undoes the changes, so that no other actor sees them. @return why the call fails"""
         with self._lock:
             self._running -= 1
             parts = self._changed_parts(is_thorough) if self._small or self._large else []
             if parts or self._has_other_members():
                 members = self._changed_members()
                 names = [part.name for part in parts] + [name for _, name, _ in members]
-                if self._rules.is_strict:
-                    _undo(parts, members)
-                else:
-                    for name in names:
-                        self._rules.warn(_risk(name, True))
+                _undo(parts, members)
                 if names:
                     self._changes, self._changed = self._changes + 1, names[0]
                 self._save()
-            return _refusal(self._kind, self._changed) if self._rules.is_strict and begun != self._changes else None
+            return _refusal_of_shared(self._kind, self._changed) if begun != self._changes else None
 
     def _save(self) -> None:
         self._members = [(base, vars(base).copy()) for base in self._bases]
@@ -182,8 +175,8 @@ class ClassWatch:
         self._large: List[List[_Part]] = []
         for _, members in self._members:
             for name, member in members.items():
-                for label, value in _values_of(name, member) if self._is_watched(name) else ():
-                    parts = [] if self._rules.has_warned(_risk(label, True)) else _parts(label, value)
+                for label, value in _values_of(name, member) if self._is_watched(name, member) else ():
+                    parts = _parts(label, value)
                     if sum(1 + len(part.saved) for part in parts) > MOST_WATCHED:
                         self._large.append(parts)
                     else:
@@ -196,22 +189,25 @@ class ClassWatch:
             tell("%s: %s", self._kind.__name__, text)
 
     def unwatched(self) -> Dict[str, Any]:
-        """What the class has under a name with _, as a ClassVar, or in an object of the program's own."""
+        """What the class has under a name with _, which an instance may hide, as a ClassVar, or in an own object."""
         found = {label: value for base in reversed(self._bases) for name, member in list(vars(base).items())
-                 if not name.endswith("__") and (not self._is_watched(name) or _is_own_object(self._kind, member))
+                 if not name.endswith("__") and (
+                     name[0] == "_" or not self._is_watched(name, member) or _is_own_object(self._kind, member))
                  for label, value in _values_of(name, member)}
         return {name: value for name, value in found.items() if name not in _OF_ACTOR}
 
-    def _is_watched(self, name: str) -> bool:
-        """A name with _ and a ClassVar say that the program shares the attribute on purpose."""
-        return not name.startswith("_") and (name in attributes(self._kind) or not any(
-            name in annotations_of(base) for base in self._bases))
+    def _is_watched(self, name: str, member: Any) -> bool:
+        """A ClassVar says that the program shares the attribute on purpose."""
+        if name.startswith("_"):
+            return not (name in self._shared or name in _OF_ACTOR or name.endswith("__")
+                        or isinstance(member, types.FunctionType))
+        return name in attributes(self._kind) or not any(name in annotations_of(base) for base in self._bases)
 
     def _changed_parts(self, is_thorough: bool) -> List[_Part]:
-        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)]
+        changed = [part for part in self._small if part.has_changed()]
         for parts in self._large:
             if is_thorough or len(parts[0].live) != len(parts[0].saved):
-                changed += [part for part in parts if part.has_changed(self._rules.is_strict)]
+                changed += [part for part in parts if part.has_changed()]
         return changed
 
     def _has_other_members(self) -> bool:
@@ -227,7 +223,7 @@ class ClassWatch:
         """Each as its class, its name and its earlier value."""
         return [(base, name, members.get(name, _ABSENT)) for base, members in self._members
                 for name, value in vars(base).copy().items()
-                if value is not members.get(name, _ABSENT) and self._is_watched(name) and _is_data(value)]
+                if value is not members.get(name, _ABSENT) and self._is_watched(name, value) and _is_data(value)]
 
 
 def _undo(parts: List[_Part], members: List[Tuple[Any, str, Any]]) -> None:
@@ -280,23 +276,17 @@ class InstanceWatch:
         """@param members: of the instance, after the call"""
         if not self._parts and self._usual.issuperset(members):
             return
-        kind, rules = self._kind, rules_of(self._kind)
+        kind = self._kind
         for name, value in self._others(members).items():
             before = self._before.get(name, _ABSENT)
             if before is _ABSENT:
-                refusal = TypeError("the attribute '%s' of %s cannot be stored: it has no annotation. Declare it in "
-                                    "the class, or begin its name with _. The call had no effect"
-                                    % (name, kind.__name__))
-                if name not in watch_of(kind).slots:  # every release has refused this
-                    raise refusal
-                rules.doubt(refusal, _risk(name, False))
-            elif value is not before and _is_data(value) and (type(value) is not type(before)
-                                                              or _differ(value, before)):
-                rules.doubt(_refusal(kind, name), _risk(name, False))
+                raise TypeError("the attribute '%s' of %s cannot be stored: it has no annotation. Declare it in the "
+                                "class, or begin its name with _. The call had no effect" % (name, kind.__name__))
+            if value is not before and _is_data(value) and (type(value) is not type(before) or _differ(value, before)):
+                raise _refusal(kind, name)
         for part in self._parts:
-            if (part.has_changed(rules.is_strict) and not rules.has_warned(_risk(part.name, False))
-                    and not _outlives_the_call(kind, part)):
-                rules.doubt(_refusal(kind, part.name), _risk(part.name, False))
+            if part.has_changed() and not _outlives_the_call(kind, part):
+                raise _refusal(kind, part.name)
 
     def _others(self, members: Dict[str, Any]) -> Dict[str, Any]:
         state = attributes(self._kind)
@@ -316,21 +306,9 @@ def instance_watch(actor: Any, shared: ClassWatch, is_thorough: bool) -> Instanc
 
 
 def _outlives_the_call(kind: Any, part: _Part) -> bool:
-    """Whether the next instance gets it, too: such as a list in which a test collects mails. This has to make an
-    instance. Where only a warning depends on the answer, it does so once, and a failure does not fail the call."""
-    is_strict, known = rules_of(kind).is_strict, watch_of(kind).outliving
-    if part.name in known and not is_strict:
-        return True
-    try:
-        given = getattr((kind._factory or kind)(), part.name, None)
-    except Exception:  # whatever the factory does
-        if is_strict:
-            raise
-        return False
-    outlives = any(each is part.live for each, _ in _collections_in(_inside(kind, given)))
-    if outlives:
-        known.add(part.name)
-    return outlives
+    """Whether the next instance gets it, too: such as a list in which a test collects mails."""
+    given = getattr((kind._factory or kind)(), part.name, None)
+    return any(each is part.live for each, _ in _collections_in(_inside(kind, given)))
 
 
 def _inside(kind: Any, value: Any) -> Any:
@@ -338,8 +316,8 @@ def _inside(kind: Any, value: Any) -> Any:
 
 
 class CacheWatch:
-    """Watches the names with _, the ClassVars and the program's own objects. They may be caches, which nothing tells
-    from a slip, so a change of their data is only logged. A client or a logger of a library is no data."""
+    """Watches the instance's names with _, the ClassVars and the program's own objects. They may be caches, which
+    nothing tells from a slip, so a change of their data is only logged. A library's client or logger is no data."""
 
     def __init__(self, actor: Any) -> None:
         self._kind = type(actor)
@@ -360,14 +338,14 @@ class CacheWatch:
         names = [name for name, before in self._before.items()
                  if now.get(name, before) is not before and _is_data(now[name])]
         for part in self._parts:
-            if part.name not in watch_of(self._kind).warned and part.has_changed(is_strict=False):
+            if part.name not in watch_of(self._kind).warned and part.has_changed(may_call=False):
                 if part.name in members and _outlives_the_call(self._kind, part):
                     watch_of(self._kind).warned.add(part.name)  # so that the factory is not asked again
                 names.append(part.name)
         for name in names:
             fate = "the next call does not get it" if name in members else "all its actors in this worker share it"
             watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. A cache lasts in "
-                                      "the class body. Keep data in an annotated attribute without _ or ClassVar"
+                                      "a ClassVar. Keep data in an annotated attribute without _ or ClassVar"
                                       % (name, fate))
 
 

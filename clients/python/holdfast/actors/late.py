@@ -1,6 +1,6 @@
 """Deals with the changes that a thread, task or callback makes to an actor after its method has returned.
 
-A strict class refuses a change that comes too late to be stored. Any other class warns of it."""
+Such a change is refused. Where that is impossible, as in a deque, it causes a warning."""
 import collections
 import contextvars
 import copyreg
@@ -33,7 +33,7 @@ class Remains:
     def settle(self) -> None:
         """Call this after dropping the instance. If it is still alive then, other code has it."""
         held = self._held = self._instance()
-        if held is not None and rules_of(self._kind).is_strict:
+        if held is not None:
             object.__setattr__(held, "__class__", _read_only(self._kind))
             self._catch_up()
             _freeze_state(held, self._kind)

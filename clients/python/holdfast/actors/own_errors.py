@@ -11,9 +11,7 @@ from uuid import UUID
 from ..actor_names import defined
 from ..errors import Failed, add_attributes, error_of
 from ..values import encoded
-from .context import running_class
 from .data.pickles import members_of_error
-from .data.rules import rules_of
 from .data.values import COLLECTIONS, PLAIN
 
 # Among the attributes of a reply: the module and the name of the class.
@@ -51,24 +49,15 @@ def _room_after(value: Any, room: int, depth: int) -> int:
     return 0
 
 
-def error_of_question(reply: Dict[str, Any]) -> BaseException:
-    """What `ask` raises. Around it, a class that is not strict may catch a KeyError of its own before Failed."""
-    asker = running_class()
-    return error_in(reply, asker is not None and rules_of(asker).is_strict)
-
-
-def error_in(reply: Dict[str, Any], may_be_builtin: bool = True) -> BaseException:
-    """The exception for what another object has answered.
-
-    @param may_be_builtin: whether it may become an instance of more of Python's own exceptions"""
+def error_in(reply: Dict[str, Any]) -> BaseException:
+    """The exception for what another object has answered."""
     error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
     attributes = reply.get("attributes") or {}
     add_attributes(error, attributes)
     if reply["code"] == "Failed" and (ORIGIN in attributes or isinstance(error, Failed)):
         with contextlib.suppress(Exception):  # a class may refuse subclasses, or instances without its arguments
             kind = _class_named(reply["type"], attributes.get(ORIGIN))
-            if kind is not None and not isinstance(error, kind) and (may_be_builtin or all(
-                    isinstance(error, base) for base in kind.__mro__ if base.__module__ == "builtins")):
+            if kind is not None and not isinstance(error, kind):
                 return _also_of(kind, error)
     return error
 

@@ -2,7 +2,6 @@
 from typing import Any, Iterator, List, NamedTuple, Optional
 
 from ..errors import BadArguments, TooLarge
-from .data.rules import rules_of
 from .data.shapes import (ANYTHING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape,
                           state_shape)
 
@@ -94,8 +93,6 @@ def check_indexes(kind: Any) -> None:
 
 
 def problem_of(kind: Any, path: str) -> Optional[str]:
-    if not rules_of(kind).is_strict:
-        return "only a strict class can have indexes; add strict=True"
     if path.startswith("-") or path.endswith("?"):
         return "write '%s' without - and ?; an index serves both directions" % path
     try:

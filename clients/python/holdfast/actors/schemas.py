@@ -13,7 +13,6 @@ from .data.defaults import fixed_default
 from .data.formerly import former_names
 from .data.forms import PLAIN
 from .data.places import Schema
-from .data.rules import rules_of
 from .data.shapes import MISSING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
 from .data.shapes import is_named_tuple, is_typed_dict, serialized_by, shape_of, state_shape
 from .data.values import TAG, Writer
@@ -31,7 +30,7 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
     operations = {name: nodes.of_method(new_method(kind, name)) for name in kind._methods}
     for name, each in operations.items():
         each.update({"x-internal": True} if is_marked_internal(kind, name) else {})
-    return {"version": kind._version, "strict": rules_of(kind).is_strict, "state": nodes.of_record(state_shape(kind)),
+    return {"version": kind._version, "strict": True, "state": nodes.of_record(state_shape(kind)),
             "entries": {name: nodes.of(shape_of(form.values)) for name, form in declared(kind).items()},
             "entries_as_stored": [name for name, form in declared(kind).items() if form.upgrade is None],
             **({"indexes": kind._holdfast_indexes} if kind._holdfast_indexes else {}),
@@ -44,7 +43,7 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
 
 def schema_of_state(kind: Any) -> Schema:
     nodes = _Nodes()
-    unchanged = {"version": kind._version, "strict": rules_of(kind).is_strict,
+    unchanged = {"version": kind._version, "strict": True,
                  "unchanged_fields": kind._holdfast_unchanged} if kind._holdfast_unchanged else {}
     return {**unchanged, "state": nodes.of_record(state_shape(kind)), "$defs": nodes.definitions()}
 

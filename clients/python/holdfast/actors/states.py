@@ -14,9 +14,8 @@ from ..notes import behind_notes
 from . import Actor, turns
 from .data.places import OtherSchemas
 from .data.reading import Reader
-from .data.rules import rules_of
 from .data.shapes import Choice, Items, Pairs, Record, Shape, shape_of, state_shape
-from .data.unset import every_unset, left_out_by
+from .data.unset import NOTED, every_unset
 from .data.values import Writer, attributes
 from .entries import declared
 from .paths import members_of
@@ -81,7 +80,7 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
         hint = None  # the value is compared with each element
     hint = hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value))
     if not is_compared:
-        return Writer(left_out=kind and left_out_by(rules_of(kind))).write(value, hint)
+        return Writer(left_out=kind and NOTED).write(value, hint)
     with contextlib.suppress(TypeError):  # a validator may refuse a model that has all its fields
         return Writer().write(value, hint)  # with this program's defaults, which the host's class may have changed
     return Writer(left_out=every_unset).write(value, hint)

@@ -19,8 +19,7 @@ from .calls import ARGS, Method, method_of
 from .context import Entered, is_in_method
 from .data.formerly import former_names
 from .data.hints import signature_of
-from .data.rules import Rules, rules_of
-from .data.unset import left_out_of_calls
+from .data.unset import every_unset
 from .rates import LONGEST_MS, TaskRate, rate_of
 from .unawaited import Unawaited
 from .uses import require_called, use_of_attribute
@@ -280,7 +279,7 @@ def attempting(turn: Dict[str, Any], channel: Channel) -> Iterator[None]:
         _context.reset(token)
 
 
-def require_done(of: Task[Any, Any], result: Any, rules: Rules, channel: Channel) -> None:
+def require_done(of: Task[Any, Any], result: Any, channel: Channel) -> None:
     """Refuses a result that is work still to be done. That is final, because the function may have done other work."""
     parts = result.values() if type(result) is dict else result if type(result) in (list, tuple) else (result,)
     unstarted = [each for each in parts if type(each) is CoroutineType
@@ -296,12 +295,9 @@ def require_done(of: Task[Any, Any], result: Any, rules: Rules, channel: Channel
         raise TypeError("the task %s contains yield, so none of its code has run; return a result instead, and tell of "
                         "progress with TaskContext.report()" % of.name) from DoNotRetry()
     if inspect.isawaitable(result):
-        risk = ("the task %s has returned an awaitable %s, so it counts as done whatever becomes of that. Await it, "
-                "and return data" % (of.name, type(result).__name__))
-        refusal = TypeError(risk)
-        refusal.__cause__ = DoNotRetry()
-        rules.doubt(refusal, risk)
-    channel.unawaited.require_none(of.name, rules, DoNotRetry)
+        raise TypeError("the task %s has returned an awaitable %s, so it would count as done whatever becomes of that. "
+                        "Await it, and return data" % (of.name, type(result).__name__)) from DoNotRetry()
+    channel.unawaited.require_none(of.name, DoNotRetry)
 
 
 def result_sent(of: Task[Any, Any], result: Any, kind: Any, then: Optional[str]) -> Any:
@@ -309,8 +305,7 @@ def result_sent(of: Task[Any, Any], result: Any, kind: Any, then: Optional[str])
 
     @param then: the method of this class of actors that takes it; None if the host does not say"""
     taker = method_of(kind, then or "")
-    left_out = (taker.left_out_of_outcome(of.method.result) if taker
-                else left_out_of_calls(rules_of(kind).is_strict, is_stored=False))
+    left_out = taker.left_out_of_outcome(of.method.result) if taker else every_unset
     try:
         data = of.method.result_sent(result, True, left_out)
         size = len(encoded((data,)))

@@ -28,7 +28,6 @@ from .entries.entry_pages import Fetch
 from .guards import CacheWatch, instance_watch, members_of, warn_of_replaced, watch_of
 from .late import Remains
 from .own_errors import error_in as error_in
-from .own_errors import error_of_question as error_of_question
 from .paths import check_indexes
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, schema_of
 from .tasks import Task
@@ -75,8 +74,7 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
     schema = schema_of(kind, tasks)
     if not (is_sent := is_within_limits(schema)):
         rules_of(kind).warn("its schema has more than %d bytes or %d levels, so hosts and other versions do not learn "
-                            "its defaults, former names and indexes. Use smaller defaults" % (MOST_BYTES, DEEPEST),
-                            if_strict="the same applies")
+                            "its defaults, former names and indexes. Use smaller defaults" % (MOST_BYTES, DEEPEST))
     renamed = renamed_methods(kind)
     operations = {**kind._methods, **{old: kind._methods[name] for old, name in renamed.items()}}
     methods = {name: {"doc": "The former name of %s." % renamed[name] if name in renamed else _summary(method),
@@ -149,7 +147,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
     has_waited, names = bool(turn.get("waits_for_code")), turn.get("names")
-    reader = Reader(kind, other_schemas, has_caller=not has_waited, has_names=bool(names))
+    reader = Reader(kind, other_schemas, has_caller=not has_waited)
     method = method_of(kind, turn["method"]) or method_for(turn["method"], reader)
     name = turn["method"] if method is None else method.op
     if name == REFUSED:
@@ -192,11 +190,10 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
                 result = finish(result if entries is None else _on_loop(result, entries), effects)
         effects.end()
         if type(result) not in PLAIN:
-            require_awaited(result, name, reader.rules)
-        unawaited.require_none(name, reader.rules)
+            require_awaited(result, name)
+        unawaited.require_none(name)
         if entries is not None and entries.unfit is not None:
-            reader.rules.doubt(entries.unfit, "%s() has caught the error of an entry that it cannot read, so no other "
-                               "version of the class gets the call. Let that error pass" % name)
+            raise entries.unfit  # the method has caught it, but another version of the class may read the entry
         changes = [] if entries is None else entries.end(True)
     except BaseException as error:
         effects.end()
@@ -216,7 +213,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     own.check(remains.members)
     if caches is not None:
         caches.check(remains.members)
-    effects.require_calls(name, reader.rules)
+    effects.require_calls(name)
     if method is not None:
         result = method.result_shown(result) if turn.get("shown") else method.result_sent(
             result, bool(turn.get("data_only")))

@@ -9,7 +9,6 @@ import os
 import warnings
 from typing import Any, Callable, Optional
 
-from .data.rules import Rules
 
 _REPORT = "_warn_unawaited_coroutine"
 _OWN_CODE = os.path.dirname(__file__) + os.sep
@@ -33,14 +32,11 @@ class Unawaited:
     def note(self, name: str) -> None:
         self._first = self._first or name
 
-    def require_none(self, caller: str, rules: Rules, cause: Optional[Callable[[], Exception]] = None) -> None:
+    def require_none(self, caller: str, cause: Optional[Callable[[], Exception]] = None) -> None:
         """@param cause: makes that of the refusal"""
         if self._first is not None:
-            risk = ("%s() has called %s() without await, so that code has not run. Await it, in an async function"
-                    % (caller, self._first))
-            refusal = TypeError(risk)
-            refusal.__cause__ = cause() if cause else None
-            rules.doubt(refusal, risk)
+            raise TypeError("%s() has called %s() without await, so that code has not run. Await it, in an async "
+                            "function" % (caller, self._first)) from (cause() if cause else None)
 
 
 class _Report:
@@ -55,11 +51,10 @@ class _Report:
         self._original(coroutine)
 
 
-def require_awaited(result: Any, method: str, rules: Rules) -> None:
+def require_awaited(result: Any, method: str) -> None:
     """For what a method returns. No caller can get a coroutine or a future of asyncio."""
     if inspect.iscoroutine(result) or hasattr(type(result), "_asyncio_future_blocking"):
-        risk = ("%s() has returned an awaitable in place of its result. In an async method, write return await …"
-                % method)
-        if rules.is_strict and inspect.iscoroutine(result):
+        if inspect.iscoroutine(result):
             result.close()  # or Python would warn of it, too
-        rules.doubt(TypeError(risk), risk)
+        raise TypeError("%s() has returned an awaitable in place of its result. In an async method, write return "
+                        "await …" % method)

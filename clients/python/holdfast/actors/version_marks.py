@@ -7,13 +7,12 @@ from . import Actor
 from .calls import renamed_methods
 from .data.formerly import former_names, marks_in
 from .data.hints import hints_of_class
-from .data.rules import rules_of
 from .data.values import attributes
 from .entries import declared, has_downgrade
 
 
 def check_marks(kind: Any) -> None:
-    """@raises TypeError: for a misplaced Formerly, and in a strict class for any other such mark"""
+    """@raises TypeError: for the first such mark"""
     ignored = [name for name, hint in hints_of_class(kind, with_marks=True).items()
                if name not in attributes(kind) and any(marks_in(hint))]
     for base in kind.__mro__:
@@ -31,8 +30,8 @@ def check_marks(kind: Any) -> None:
                             % (kind.__name__, name, old))
     for name, form in declared(kind).items():
         if form.upgrade and not form.downgrade and has_downgrade(kind):
-            risk = "downgrade() cannot be used, because the entries '%s' have only an upgrade. Add downgrade_with()"
-            rules_of(kind).doubt(TypeError("%s: %s" % (kind.__name__, risk % name)), risk % name)
+            raise TypeError("%s: downgrade() cannot be used, because the entries '%s' have only an upgrade. Add "
+                            "downgrade_with()" % (kind.__name__, name))
     if kind._version == 1:
         unused = ["the upgrade of the entries '%s'" % name for name, form in declared(kind).items() if form.upgrade]
         if next(base for base in kind.__mro__ if "upgrade" in vars(base)) is not Actor:
@@ -41,6 +40,6 @@ def check_marks(kind: Any) -> None:
             unused.append("downgrade()")
         unused += ["the version of its base class %s" % base.__name__ for base in kind.__mro__
                    if issubclass(base, Actor) and base._version > 1 and not base._type]
-        for each in unused:
-            risk = "%s has no effect, because the class has version 1. Give it a higher version=, or remove that" % each
-            rules_of(kind).doubt(TypeError("%s: %s" % (kind.__name__, risk)), risk)
+        if unused:
+            raise TypeError("%s: %s has no effect, because the class has version 1. Give it a higher version=, or "
+                            "remove that" % (kind.__name__, unused[0]))

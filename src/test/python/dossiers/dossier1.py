@@ -6,7 +6,7 @@ from dossier_gate import Fee, errand, is_open, noted, texts_with
 import holdfast
 
 
-class Dossier(holdfast.Actor, type="dossier", strict=True):
+class Dossier(holdfast.Actor, type="dossier"):
     text: str = ""
     amount: int = 0
     fees: holdfast.Entries[int, Fee]

@@ -10,7 +10,7 @@ def in_cents(version: int, old: Dict[str, Any]) -> Dict[str, Any]:
     return dict(old, amount=100 * old["amount"])
 
 
-class Dossier(holdfast.Actor, type="dossier", version=2, strict=True):
+class Dossier(holdfast.Actor, type="dossier", version=2):
     text: str = ""
     amount: int = 0
     fees: holdfast.Entries[int, Fee] = holdfast.Entries.upgrade_with(in_cents)

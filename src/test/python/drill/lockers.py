@@ -10,7 +10,7 @@ def charge_card(ledger: str, line: str) -> None:
         file.write(line)
 
 
-class Box(holdfast.Actor, type="box", strict=True):
+class Box(holdfast.Actor, type="box"):
     city: str = ""
     readings: int = 0
     bills: int = 0

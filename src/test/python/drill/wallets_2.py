@@ -9,7 +9,7 @@ def print_receipt(euros: int) -> int:
     return euros
 
 
-class Kiosk(holdfast.Actor, type="kiosk", strict=True):
+class Kiosk(holdfast.Actor, type="kiosk"):
     euros: int = 0
 
     def take(self, euros: int) -> None:
@@ -20,7 +20,7 @@ class Kiosk(holdfast.Actor, type="kiosk", strict=True):
         return self.euros
 
 
-class Wallet(holdfast.Actor, type="wallet", version=2, strict=True):
+class Wallet(holdfast.Actor, type="wallet", version=2):
     cents: int = 0
     payments: int = 0
     receipts: int = 0

@@ -9,7 +9,7 @@ import holdfast.aio
 BRIDGE, LISTENER = (("127.0.0.1", int(port)) for port in sys.argv[1:])
 
 
-class Order(holdfast.Actor, type="order", strict=True):
+class Order(holdfast.Actor, type="order"):
     cancelled: int = 0
 
     def cancel(self, seats: int) -> int:

@@ -1,8 +1,7 @@
 """Builds and validates an argument by its annotation, whoever has sent it.
 
-It adds to the rule of `reading`, because an argument is input, and no version of the class has checked it yet. A strict
-class gets a value of the annotated type, or refuses the call. Any other class gets what version 0.4 gave it, with a
-warning, unless that version refused it or turned a no into a yes."""
+It adds to the rule of `reading`, because an argument is input, and no version of the class has checked it yet. A method
+gets a value of the annotated type, or its call is refused."""
 import contextlib
 import copy
 import datetime
@@ -47,13 +46,10 @@ def argument(reader: Reader, data: Any, hint: Any, place: Place, is_own: bool = 
     if converts(hint) or shape is not ANYTHING and not _is_plainly_right(data, shape):
         value = reader.fitted(_OwnInput if is_own else _Input, data, shape, hint, place, from_call)
     elif shape is ANYTHING and _is_not_of(data, hint):
-        problem = "'%s' must be of the type %s, not %s; pass that, or use holdfast.register_conversion" % (
-            path_of(place), hint.__name__, class_name(data))
-        reader.rules.doubt(Misfit(problem), problem)
+        raise Misfit("'%s' must be of the type %s, not %s; pass that, or use holdfast.register_conversion"
+                     % (path_of(place), hint.__name__, class_name(data)))
     if field and field.constraints and not is_own:
-        checking = _Input(reader, True, reader.rules.is_strict)
-        value = checking.constrained(value, field, place)
-        checking.warn()
+        value = _Input(reader, True).constrained(value, field, place)
     return value
 
 
@@ -87,18 +83,15 @@ def _is_not_of(data: Any, hint: Any) -> bool:
 class _Input(Fitting):
     _is_own = False
 
-    def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
-        super().__init__(reader, is_call, checks_names)
-        self._builds = checks_names  # in a strict class, and in the second attempt at what 0.4 refused
-        self._fits = _FIT
-        if self._checks_types:
-            self._passing = _EXACT
+    def __init__(self, reader: Reader, is_call: bool) -> None:
+        super().__init__(reader, is_call)
+        self._fits, self._passing = _FIT, _EXACT
 
     def _text(self, place: Place, problem: str) -> str:
-        return "'%s' %s" % (path_of(place, shows_positions=self._builds), problem)
+        return "'%s' %s" % (path_of(place, shows_positions=True), problem)
 
     def _misfit(self, place: Place, problem: str) -> Misfit:
-        return Misfit("'%s' %s" % (path_of(place, shows_positions=True), problem))
+        return Misfit(self._text(place, problem))
 
     def _invalid(self, place: Place, name: str, error: Exception) -> Misfit:
         if not isinstance(error, Invalid):
@@ -108,29 +101,13 @@ class _Input(Fitting):
         return Misfit("; ".join("'%s' is not valid: %s" % (".".join([path, *where]), why)
                                 for where, why in error.problems))
 
-    def _note(self, place: Place, problem: str, if_strict: str) -> None:
-        if self.risk is None:
-            self.risk, self.if_strict = "'%s' %s" % (path_of(place), problem), if_strict
-
     def _converted(self, data: Any, hint: Any, place: Place, convert: Convert, may_stay_plain: bool = True) -> Any:
         """A conversion does not know its path, so that is looked for only after it has failed."""
-        before = values.times_plain.get()
         try:
-            value = super()._converted(data, hint, place, convert, may_stay_plain)
+            return super()._converted(data, hint, place, convert, may_stay_plain)
         except Misfit:
             _Probe(self._reader).fit(data, place[2].shape if place[1] == FIELD else shape_of(hint), place)
             raise
-        if values.times_plain.get() != before:
-            probe = _Probe(self._reader)
-            try:
-                probe.fit(data, place[2].shape if place[1] == FIELD else shape_of(hint), place)
-                is_plain = value is data  # else only a member of a union was tried
-            except Misfit:
-                is_plain = True
-            if is_plain:
-                self._note(probe.place or place, "does not fit %s, so it stays plain data. Pass data that fits"
-                           % probe.name, "this is refused")
-        return value
 
     # ------------------------------------------------------------ scalars
 
@@ -139,33 +116,28 @@ class _Input(Fitting):
         if shape.in_model:
             return super()._scalar(data, shape, place)
         if kind is decimal.Decimal and given in (str, int, float):
-            if self._builds and "n" in str(data).lower():  # NaN, or Infinity
+            if "n" in str(data).lower():  # NaN, or Infinity
                 raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
             return data
-        if kind is decimal.Decimal and isinstance(data, kind) and not data.is_finite() and (
-                self._reader.rules.is_strict and not (place[1] == FIELD and data is place[2].default)):
+        if kind is decimal.Decimal and isinstance(data, kind) and not data.is_finite() and not (
+                place[1] == FIELD and data is place[2].default):
             raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
         if kind is bool:
             return self._bool(data, shape, place)
         if given is bool or kind is datetime.date and isinstance(data, datetime.datetime):
             return self._wrong_type(data, shape, place)
-        if self._builds:
-            if kind is int and given is float and data.is_integer() and abs(data) < _MOST_EXACT:
-                return int(data)
-            if kind is float and given is int:
-                return float(data) if abs(data) <= _MOST_EXACT else data
-            if kind is datetime.timedelta and given is str:
-                return self._duration(data, place)
+        if kind is int and given is float and data.is_integer() and abs(data) < _MOST_EXACT:
+            return int(data)
+        if kind is float and given is int:
+            return float(data) if abs(data) <= _MOST_EXACT else data
+        if kind is datetime.timedelta and given is str:
+            return self._duration(data, place)
         return data if given in shape.accepts else super()._scalar(data, shape, place)
 
     def _bool(self, data: Any, shape: Scalar, place: Place) -> Any:
         """Python takes any text and any dict that has an item for True."""
         if type(data) is dict and (place[1] == FIELD and place[2].name in data or any(map(_says_no, data.values()))):
             raise self._misfit(place, "must be of the type bool, not dict; pass true or false itself, not in an object")
-        if not self._checks_types and type(data) is str and (data.lower() == "true" or _says_no(data)):
-            self._note(place, "must be of the type bool, not str, and was converted. Pass true or false",
-                       "this is refused")
-            return data.lower() == "true"
         if type(data) is str and _says_no(data) or type(data) is list and data and all(map(_says_no, data)):
             raise self._misfit(place, "must be of the type bool, not %s; pass true or false" % class_name(data))
         return super()._scalar(data, shape, place)
@@ -178,7 +150,7 @@ class _Input(Fitting):
     def _constant(self, data: Any, shape: Constants, place: Place) -> Any:
         if type(data) in (bool, int, float) and not shape.in_model and data in shape.values and not any(
                 each == data and (type(each) is bool) == (type(data) is bool) for each in shape.values):  # True == 1
-            self._doubt(self._checks_types, shape, place, "must be one of %.500s" % ", ".join(map(repr, shape.values)))
+            raise self._misfit(place, "must be one of %.500s" % ", ".join(map(repr, shape.values)))
         return super()._constant(data, shape, place)
 
     # ------------------------------------------------------------ collections and records
@@ -187,24 +159,20 @@ class _Input(Fitting):
         """The keys of a JSON object are text."""
         if type(data) is dict and str not in shape.keys.exact and not shape.in_model and str in map(type, data):
             keys = [_key(each, shape.keys) if type(each) is str else each for each in data]
-            if not self._builds:
-                if any(map(operator.is_not, keys, data)):
-                    self._note(place, "has text for keys of the type %s, and they stay text" % shape.keys.name,
-                               "they are converted")
-            elif len(set(keys)) < len(keys):
+            if len(set(keys)) < len(keys):
                 raise self._misfit(place, "has a key twice, in different forms; remove one")
-            else:
-                data = dict(zip(keys, data.values()))
+            data = dict(zip(keys, data.values()))
         if type(data) is dict and len(data) > 1 and self._reader.has_caller and _has_key_twice(data, shape.keys):
             self._advise(place, "has a key twice, in different forms")
         return super()._pairs(data, shape, place)
 
     def _advise(self, place: Place, problem: str) -> None:
-        """Released programs may send both forms on purpose, so even a strict class takes them."""
-        self._note(place, problem + ", and only one of the values is used. Send only one", "that stays so")
+        """A caller may send both forms on purpose."""
+        if self.risk is None:
+            self.risk = "'%s' %s, and only one of the values is used. Send only one" % (path_of(place), problem)
 
     def _made(self, data: Any, shape: Record, place: Place) -> Any:
-        if self._checks_types and is_described(data) and not (
+        if is_described(data) and not (
                 "language" in shape.spellings or shape.keeps_unknown or shape.rewrites_input):
             raise self._misfit(place, "has come as a pickle, which a user of the host may not send, because its data "
                                "would not give the same %s again; pass a dict, or make it equal its JSON" % shape.name)
@@ -216,13 +184,7 @@ class _Input(Fitting):
         if type(data) is not dict or shape.in_model or not has_rules(shape) or (
                 self._is_own and data.keys() == shape.fields.keys()):
             return self._record(data, shape, place)
-        if self._builds:
-            return self._built(data, shape, place)
-        fitted = self._record(data, shape, place)
-        # No trial shows whether they would matter: it would run the program's code, which may have effects.
-        self._note(place, "is made of a dict without the rules of %s, such as its __post_init__" % shape.name,
-                   "they run")
-        return fitted
+        return self._built(data, shape, place)
 
     def _built(self, data: Dict[Any, Any], shape: Record, place: Place) -> Any:
         constructs, taken = has_constructor(shape.kind), input_shape(shape)
@@ -251,16 +213,10 @@ class _Input(Fitting):
         """Applies what pydantic's marks in Annotated say, such as Field(gt=0)."""
         if not field.constraints or value is None and field.default is None:
             return value
-        if not self._builds and field.constraints.runs_code:
-            self._note(place, "is not checked by the validators of its annotation", "they run")
-            return value
         try:
-            checked = field.constraints.checked(value if self._builds else copy.deepcopy(value))
+            return field.constraints.checked(value)
         except Exception as error:  # whatever a validator does
-            if self._builds:
-                raise self._invalid(place, field.shape.name, error) from error
-            self._note(place, "breaks a constraint of its annotation", "this is refused")
-        return checked if self._builds else value
+            raise self._invalid(place, field.shape.name, error) from error
 
     def _choice(self, data: Any, shape: Choice, place: Place) -> Any:
         fitted = super()._choice(data, shape, place)
@@ -272,7 +228,7 @@ class _Input(Fitting):
         return fitted
 
     def _can_be(self, data: Any, member: Record, place: Place) -> bool:
-        trial = type(self)(self._reader, True, True)
+        trial = type(self)(self._reader, True)
         try:
             trial.value(copy.deepcopy(data), member, member.kind, (place, MEMBER, ()), from_call)
             return True
@@ -290,10 +246,9 @@ class _Probe(_Input):
     """Converts each part of fitted data alone, and raises for the first that fails."""
 
     def __init__(self, reader: Reader) -> None:
-        super().__init__(reader, True, False)
-        self._checks_types, self._passing = False, lambda shape: shape.accepts & {shape.kind, type(None)}
-        self.place: Optional[Place] = None
-        self.name = "its annotation"
+        super().__init__(reader, True)
+        self._checks_names = self._checks_types = False
+        self._passing = lambda shape: shape.accepts & {shape.kind, type(None)}
 
     def fit(self, data: Any, shape: Shape, place: Place) -> Any:
         if shape is ANYTHING or not values.is_data(data):
@@ -305,7 +260,6 @@ class _Probe(_Input):
             from_call(data, shape.kind)
             return data
         except Exception as error:  # whatever the class does
-            self.place, self.name = place, shape.name
             if isinstance(shape, Constants):
                 raise self._misfit(place, "must be one of %.500s" % ", ".join(map(repr, shape.values))) from error
             if isinstance(shape, Scalar) and shape.format in _EXAMPLES:

@@ -66,7 +66,6 @@ class Constraints:
 
     def __init__(self, annotated: Any) -> None:
         self._annotated = annotated
-        self.runs_code = _has_function(annotated)
 
     @functools.cached_property
     def _adapter(self) -> Any:
@@ -82,11 +81,6 @@ class Constraints:
             return value
         with invalid_if_refused("the value"):
             return self._adapter.validate_python(value)
-
-
-def _has_function(part: Any) -> bool:
-    """As AfterValidator and its relatives have."""
-    return not isinstance(part, type) and hasattr(part, "func") or any(map(_has_function, typing.get_args(part)))
 
 
 def constraints_in(hint: Any) -> Optional[Constraints]:
@@ -219,12 +213,12 @@ class _Model:
         except Invalid as invalid:
             if invalid.may_have_aged:
                 invalid.args = ("%s. A model's validators also check stored values; move a rule for input to the "
-                                "parameter of a strict class, as Annotated[%s, AfterValidator(rule)]"
+                                "parameter, as Annotated[%s, AfterValidator(rule)]"
                                 % (invalid, self._kind.__name__),)
             raise
         try:
             kept = self.write(value, _)
-        except TypeError:  # a strict class leaves out a default that its validators refuse
+        except TypeError:  # a default that its validators refuse is left out
             if not (must_fit.get() and left_out_in(value, not_given)):
                 raise
             kept = self._dumped(value, True)

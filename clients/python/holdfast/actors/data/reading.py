@@ -3,8 +3,8 @@
 `Reader.read` first fits the data to the annotation: it renames what was renamed, and drops what can be dropped without
 a loss. Then `values` converts the result. Any other difference is a Misfit.
 
-Version 0.4 let much data pass that does not fit. So a class that is not strict declines only what 0.4 declined, and
-what the schema of another version shows to be that version's data. It warns of the rest."""
+Before version 1.0 a class could be lenient, and store what did not fit its annotations. That must open. So a stored
+value that may be of such a class is read leniently, with a warning."""
 import collections
 import contextlib
 import copy
@@ -13,7 +13,6 @@ import operator
 from typing import Any, Callable, Dict, FrozenSet, List, NamedTuple, Optional, Sequence, Tuple, Type
 
 from ...notes import names_in, note_in, note_of, without_note
-from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
 from .instances import class_name, comparable, given_fields, is_set_later, needs_validation, parts_of, remade, update
@@ -55,13 +54,13 @@ class Reader:
     """Reads the values of one call, or of one search, for a class of actors."""
 
     def __init__(self, kind: Any, other_schemas: OtherSchemas = tuple, only_looks: bool = False,
-                 is_edit: bool = False, has_caller: bool = False, has_names: bool = False) -> None:
+                 is_edit: bool = False, has_caller: bool = False, is_new: bool = False) -> None:
         """@param other_schemas: gives those of the type's versions, oldest first, and is called only if a value differs
         @param only_looks: whether the values are never stored again, so that unknown fields can be ignored
-        @param is_edit: whether a person has typed the values, so that their types are checked in any class
+        @param is_edit: whether a person has typed the values, who may have made a typo
         @param has_caller: whether somebody waits for the call, who can correct its arguments
-        @param has_names: whether the call has waited with the names of its parameters, which 0.4 did not store"""
-        self.has_caller, self.has_names = has_caller, has_names
+        @param is_new: whether the values are only about to be stored, so that none is read leniently"""
+        self.has_caller, self._is_new = has_caller, is_new or is_edit
         self.kind, self.rules, self.only_looks, self.is_edit = kind, rules_of(kind), only_looks, is_edit
         self._other_schemas = other_schemas
         self._documents: Optional[Sequence[Schema]] = None
@@ -95,28 +94,48 @@ class Reader:
 
     def fitted(self, by: "Type[Fitting]", data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
         """As `read`, without its fast paths. @param by: arguments have a subclass"""
-        fitting = by(self, convert is from_call, self.rules.is_strict)
+        fitting = by(self, convert is from_call)
         try:
-            is_unchecked = convert is forms_0_3.read and not self.is_edit
-            value = fitting.value(data, ANYTHING if is_unchecked else shape, hint, place, convert)
-        except Misfit:
-            if self.rules.is_strict or fitting.is_of_other_version:
-                raise
-            # No program can rely on what 0.4 refused. The whole rule may accept it, or else names the part.
-            fitting = by(self, convert is from_call, True)
             value = fitting.value(data, shape, hint, place, convert)
+        except Misfit as misfit:
+            if convert is from_call or self._is_new or not self._may_have_been_lenient(misfit):
+                raise
+            return self._leniently(data, shape, hint, place)
+        fitting.warn()
+        return value
+
+    def _may_have_been_lenient(self, misfit: Misfit) -> bool:
+        known = self.others_at(None)
+        if not all(each.get("strict") for each in known):
+            return True
+        # If neither a change of the class nor a validator explains it, the value is older than the remembered schemas.
+        return not isinstance(misfit.__cause__, Invalid) and all(
+            all(each.get(part) == known[0].get(part) for part in ("state", "entries"))
+            and all(known[0].get("$defs", {}).get(name, node) == node for name, node in each.get("$defs", {}).items())
+            for each in known)
+
+    def _leniently(self, data: Any, shape: Shape, hint: Any, place: Place) -> Any:
+        """Declines only what no class could read, and what a schema shows to be the data of another version."""
+        fitting = Fitting(self, False, checks_names=False, checks_types=False)
+        try:
+            value = fitting.value(data, shape, hint, place, from_state)
+        except Misfit:
+            if fitting.is_of_other_version:
+                raise
+            fitting = Fitting(self, False, checks_types=False)  # the rule for names may accept it, or names the part
+            value = fitting.value(data, shape, hint, place, from_state)
         fitting.warn()
         return value
 
     def state(self, state: Dict[str, Any], is_upgraded: bool = False) -> ReadState:
-        shape, convert = state_shape(self.kind), forms_0_3.read if self.rules.has_forms_of_0_3 else from_state
+        shape = state_shape(self.kind)
         fields = shape.fields
         if not state.keys() <= fields.keys():
-            state = Fitting(self, False, True).components(state, shape, is_upgraded)
+            state = Fitting(self, False).components(state, shape, is_upgraded)
         values, unknown, verbatim = {}, {name: each for name, each in state.items() if name not in fields}, {}
         for name, field in fields.items():
             if name in state:
-                values[name], is_verbatim = self._read(state[name], field.hint, (STATE, FIELD, field), convert)
+                values[name], is_verbatim = self._read(state[name], field.hint, (STATE, FIELD, field), from_state)
                 if is_verbatim:
                     verbatim[name] = state[name]
         return ReadState(values, unknown, verbatim)
@@ -136,7 +155,7 @@ class Reader:
 
     def arguments(self, named: Dict[str, Any], shape: Record, place: Place) -> Dict[str, Any]:
         """Matches the names of arguments to parameters, as those of fields are matched. It converts nothing."""
-        return Fitting(self, True, True).names(named, shape, place)
+        return Fitting(self, True).names(named, shape, place)
 
 
 def _absent(data: Dict[Any, Any], shape: Record) -> List[Field]:
@@ -173,11 +192,10 @@ def _minds_computed(shape: Record, absent: List[Field]) -> bool:
 class Fitting:
     """Fits one value to its shape. Data that already fits is returned as the same object, and no data is changed."""
 
-    def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
-        self._reader, self._is_call, self._checks_names = reader, is_call, checks_names
-        self._checks_types = reader.rules.is_strict or reader.is_edit
+    def __init__(self, reader: Reader, is_call: bool, checks_names: bool = True, checks_types: bool = True) -> None:
+        self._reader, self._is_call = reader, is_call
+        self._checks_names, self._checks_types = checks_names, checks_types
         self.risk: Optional[str] = None  # the first misfit that has passed
-        self.if_strict = "this is refused"
         self._passing: Callable[[Shape], FrozenSet[type]] = _ACCEPTS  # the types that need no closer look
         self._fits = FIT
         self.is_of_other_version = False  # then nothing may stay plain data
@@ -187,7 +205,7 @@ class Fitting:
 
     def warn(self) -> None:
         if self.risk and not self._reader.only_looks:
-            self._reader.rules.warn("a value does not fit its annotation: " + self.risk, self.if_strict)
+            self._reader.rules.warn("a value does not fit its annotation: " + self.risk)
 
     def value(self, data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
         fitted = data
@@ -204,7 +222,7 @@ class Fitting:
     def _converted(self, data: Any, hint: Any, place: Place, convert: Convert, may_stay_plain: bool = True) -> Any:
         token = must_fit.set(self._checks_types or self.is_of_other_version or not may_stay_plain)
         try:
-            return self._reader.rules.apply(convert, data, hint)
+            return convert(data, hint)
         except Exception as error:  # whatever a class does
             why = error if type(error) in (TypeError, ValueError, Invalid) else repr(error)
             raise Misfit(self._text(place, "does not fit its annotation: %s" % why)) from error
@@ -251,7 +269,7 @@ class Fitting:
     def _unknown(self, name: Any, shape: Record, place: Place) -> str:
         path = path_of(place, self._reader.is_edit)
         cure = "run the version that has it. " + _IF_RENAMED
-        if self._is_call and self._reader.has_caller and self._reader.rules.is_strict:  # most likely a typo
+        if self._is_call and self._reader.has_caller:  # most likely a typo
             cure = "it has %.1000s. Correct the name, or run the version that has it" % (
                 "only " + ", ".join(shape.fields) if shape.fields else "none")
         return "%s would lose the %s '%.100s'%s; %s" % (
@@ -299,7 +317,7 @@ class Fitting:
         for field in absent:
             if field.is_required and (shape.in_model or not shape.rewrites_input):
                 is_dict = is_typed_dict(shape.kind) and not shape.in_model  # whose reader may use get()
-                self._doubt(self._reader.rules.is_strict if is_dict else self._checks_names, shape, place,
+                self._doubt(self._checks_types if is_dict else self._checks_names, shape, place,
                             "lacks '%s', which has no default in %s; give it one. %s"
                             % (field.name, shape.name, _IF_RENAMED),
                             None if is_dict else lambda node: _describes(node, data))
@@ -307,19 +325,16 @@ class Fitting:
 
     def _is_dropped(self, name: Any, value: Any, absent: List[Field], shape: Record, place: Place,
                     instance: Any) -> bool:
-        """Decides on an unknown field. False leaves it to the conversion, as in version 0.4."""
+        """Decides on an unknown field. False leaves it to the conversion."""
         if name in getattr(shape.kind, "model_computed_fields", ()) or (
                 shape.rewrites_input and absent and shape.in_model and self._is_call and instance is None):
             return False
-        if shape.rewrites_input and absent and is_model(shape.kind) and self._is_call and not self._checks_names:
-            self.risk = self.risk or self._unknown(name, shape, place)  # unless its validator converts the pickle
-            return False
-        if self._reader.only_looks and not absent and (self._is_call or self._checks_names):
+        if self._reader.only_looks and not absent and self._checks_names:
             return shape.in_model or shape.kind not in type(instance).__mro__  # without asking the host for schemas
         properties = properties_named(name, self._reader.others_at(place))
         is_field = bool(properties) or is_model(type(instance))  # a model has no attributes but its fields
         if self._reader.only_looks and (is_field or self._checks_names or not (absent or self._reader.others_at(None))):
-            if absent and (self._checks_types or not self._is_call) and not _holds_default(value, properties):
+            if absent and not _holds_default(value, properties):
                 self._require_no_rename(name, absent, shape, place)
             return is_field or shape.kind not in type(instance).__mro__
         may_be_derived = shape.rewrites_input or instance is not None and hasattr(shape.kind, "__post_init__")
@@ -329,22 +344,8 @@ class Fitting:
             return False
         if _holds_default(value, properties) and (is_field or not self._reader.is_edit):
             return True
-        if self._is_call and (shape.in_model or shape.kind in type(instance).__mro__) and not (
-                self._checks_names or absent) and properties_named(name, self._earliest_at(place)):
-            self.risk = self.risk or self._unknown(name, shape, place)
-            return False
-        if is_model(type(instance)) and not (properties or self._checks_names) and not (
-                self._reader.has_names and name in instance.model_fields_set):  # then its sender may be newer
-            # The field was removed before schemas were stored. Once it is unset, the method can send the model on.
-            instance.model_fields_set.discard(name)
-            self.risk = self.risk or self._unknown(name, shape, place)
-            return bool(absent)
         self.is_of_other_version = self.is_of_other_version or is_field
         raise Misfit(self._unknown(name, shape, place))
-
-    def _earliest_at(self, place: Place) -> List[Schema]:
-        """If the earliest version had something, this one has removed it, and may rely on how 0.4 read such a call."""
-        return [node for first in self._reader.others_at(None)[:1] for node in nodes_at(place, first)]
 
     def _record(self, data: Any, shape: Record, place: Place, instance: Any = None) -> Any:
         if type(data) is not dict:
@@ -379,8 +380,6 @@ class Fitting:
 
     def _other_than_dict(self, data: Any, shape: Record, place: Place) -> Any:
         items = data.args if isinstance(data, StandIn) and data.args else data
-        if is_named_tuple(shape.kind) and not (shape.in_model or self._reader.only_looks):
-            self._warn_if_reordered(shape, place)
         if is_named_tuple(shape.kind) and type(items) in (list, tuple):
             names = names_by_position(len(items), list(shape.fields), self._reader, place)
             if names is None:
@@ -400,19 +399,12 @@ class Fitting:
             if class_name(data) not in (shape.name, *former_names(shape.kind)):
                 self._require_no_other_member(class_name(data), shape, place)
             fitted = self._record(parts, shape, place, data if class_name(data) == shape.name else None)
-            given = given_fields(data) if self._reader.rules.is_strict and is_model(shape.kind) else None
+            given = given_fields(data) if is_model(shape.kind) else None
             if given is not None and not StandIn.within(fitted):
                 with contextlib.suppress(Exception):  # the conversion tries its JSON, and hides the data in its error
                     return remade(shape.kind, fitted, parts.keys() - given)
             return fitted
         return self._wrong_type(data, shape, place)
-
-    def _warn_if_reordered(self, shape: Record, place: Place) -> None:
-        """The pickle of a named tuple says neither the names of its fields nor which version has made it."""
-        for node in () if self._reader.rules.is_strict else self._reader.others_at(place):
-            if any(its != own and its in shape.fields for its, own in zip(node.get("properties", ()), shape.fields)):
-                self._reader.rules.warn("another version has the fields of %s in another order, so the arguments that "
-                                        "it has sent are swapped. Keep the order" % shape.name, "they travel by name")
 
     def _require_no_other_member(self, tag: str, shape: Record, place: Place) -> None:
         """A class may have been renamed, but not if a later version has both in a union."""
@@ -536,7 +528,7 @@ class Fitting:
         fitted = self.fit(root, shape.target, place)
         if fitted is root and not isinstance(data, StandIn):
             return data
-        if root is not data and self._reader.rules.is_strict and not StandIn.within(fitted):
+        if root is not data and not StandIn.within(fitted):
             with contextlib.suppress(Exception):  # as for any other model
                 return shape.kind.model_validate(fitted)
         return fitted
@@ -583,11 +575,9 @@ class Fitting:
             tag = next((old for tags in others if given in tags for old in tags if old in shape.tagged), given)
         if tag not in shape.tagged:
             if not any(each.name == tag for each in shape.members):  # other languages may tag plain data, too
-                goes_by_fields = isinstance(whole, StandIn) and any(
-                    tag in tags_of(node) for node in self._earliest_at(place))
                 self._doubt(self._checks_names, shape, place, "is a %.100s, which is no member of %s; run the version "
                             "that has it. %s" % (tag, shape.name, _IF_RENAMED),
-                            None if goes_by_fields else lambda node: tag in tags_of(node))
+                            lambda node: tag in tags_of(node))
             return whole
         member = shape.tagged[tag]
         fitted = self.fit(data, member, (place, MEMBER, (tag, *former_names(member.kind))))

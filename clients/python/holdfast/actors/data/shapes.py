@@ -52,7 +52,7 @@ class Shape:
     """This base class stands for any value. Inside a pydantic model, data is the model's JSON, which it validates."""
 
     accepts: FrozenSet[type] = frozenset()  # values of these types fit without a closer look
-    exact: FrozenSet[type] = frozenset()  # those of them that a strict class takes as an argument, as they are
+    exact: FrozenSet[type] = frozenset()  # those of them that a method takes as an argument, as they are
 
     def __init__(self, kind: Any, in_model: InModel) -> None:
         self.kind, self.in_model, self.settings = kind, bool(in_model), in_model

@@ -1,13 +1,11 @@
-"""Converts between the attributes of an actor and its stored state, by the rules of its class."""
+"""Converts between the attributes of an actor and its stored state."""
 import marshal
 from typing import Any, Dict, Optional
 
-from . import forms_0_3
 from .flat import flat_state
 from .originals import Originals
 from .reading import Misfit, Reader, ReadState
-from .rules import rules_of
-from .unset import left_out_by, within_limit
+from .unset import NOTED, within_limit
 from .values import Writer, attributes, fill
 
 
@@ -22,13 +20,12 @@ def restore(target: Any, state: Dict[str, Any], reader: Optional[Reader] = None,
 
 
 def require_readable(kind: Any, changed: Dict[str, Any]) -> None:
-    """A strict class must not store what it would decline in its next call. @param changed: components of a state"""
-    if rules_of(kind).is_strict:
-        try:
-            Reader(kind).state({name: changed[name] for name in attributes(kind) if name in changed})
-        except Misfit as misfit:
-            raise TypeError("the state of %s cannot be stored: %s. The call had no effect"
-                            % (kind.__name__, misfit)) from None
+    """A class must not store what it would decline in its next call. @param changed: components of a state"""
+    try:
+        Reader(kind, is_new=True).state({name: changed[name] for name in attributes(kind) if name in changed})
+    except Misfit as misfit:
+        raise TypeError("the state of %s cannot be stored: %s. The call had no effect"
+                        % (kind.__name__, misfit)) from None
 
 
 def values_of(actor: Any) -> Dict[str, Any]:
@@ -52,10 +49,8 @@ def written(kind: Any, values: Dict[str, Any], known: Optional[Dict[str, Any]] =
         return values.copy()
     if known is not None and len(known) == len(values):
         return {name: known[name] for name in values}
-    rules = rules_of(kind)
-    return within_limit(lambda left_out: rules.apply(
-        _written, kind, values, forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out).write,
-        known or {}, originals or {}), left_out_by(rules))
+    return within_limit(
+        lambda left_out: _written(kind, values, Writer(left_out=left_out).write, known or {}, originals or {}), NOTED)
 
 
 def _written(kind: Any, values: Dict[str, Any], write: Any, known: Dict[str, Any],

@@ -1,13 +1,13 @@
 """Decides how the unset fields of a pydantic model stay unset in its data.
 
-A strict class stores their values with a note. Where that is impossible, and in the call of a client, they are left
+Their values are stored with a note. Where that is impossible, and in the call of a client, they are left
 out. Both apply only to a field with a default that every process has, and that a search finds in the schema."""
 import collections
 import contextlib
 import contextvars
 import functools
 import marshal
-from typing import Any, Callable, Dict, Iterable, Iterator, List, Literal, Optional, Tuple, TypeVar, get_origin
+from typing import Any, Callable, Dict, Iterator, List, Literal, Optional, Tuple, TypeVar, get_origin
 
 from ...notes import note_of
 from ...outages import tell
@@ -15,7 +15,6 @@ from .columns import Column
 from .defaults import fixed_default
 from .forms import PLAIN, LeftOut
 from .models import Noting, comes_back, left_out_in, not_given
-from .rules import Rules
 from .shapes import ANYTHING, MISSING, Alias, Choice, Constants, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_model, is_typed_dict, shape_of
 from .values import cached
@@ -23,20 +22,6 @@ from .values import cached
 T = TypeVar("T")
 _MOST_BYTES = 1_000_000  # a little below the limit of a state, an entry and a call
 _times_noted = contextvars.ContextVar("holdfast times noted", default=0)
-
-
-def left_out_by(rules: Rules) -> LeftOut:
-    """For states and entries. Programs may read those of a class that is not strict without the class, and expect
-    every field."""
-    return NOTED if rules.is_strict else functools.partial(_none_with_warning, rules)
-
-
-def left_out_of_calls(is_strict: bool, is_stored: bool = True) -> LeftOut:
-    """A call may wait through a deployment that changes a default. Without the mark it keeps its values, except for
-    the None with which a patch would erase something.
-
-    @param is_stored: False for the call of a client, whose repeat must match what version 0.5 has sent"""
-    return _unset_none if not is_strict else NOTED if is_stored else every_unset
 
 
 def within_limit(write: Callable[[Optional[LeftOut]], T], left_out: Optional[LeftOut]) -> T:
@@ -165,22 +150,6 @@ def _prepare(models: Column, data: Column, by_alias: bool, tries_each: bool) -> 
 
 
 NOTED = Noting(every_unset, _prepare)
-
-
-def _unset_none(model: Any) -> Iterable[str]:
-    return [name for name in every_unset(model) if vars(model)[name] is None]
-
-
-def _none_with_warning(rules: Rules, model: Any) -> Iterable[str]:
-    if _is_patch(type(model)) and _unset_none(model):
-        rules.warn("the unset fields of %s are stored as None, and then count as set. If it is a patch, store "
-                   "model_dump(exclude_unset=True)" % type(model).__name__, "they stay unset")
-    return ()
-
-
-@cached
-def _is_patch(kind: Any) -> bool:
-    return not any(each.is_required() for each in kind.model_fields.values())
 
 
 @cached

@@ -3,7 +3,6 @@
 Annotations say what the data becomes again. States, arguments and results all go through `_form_of`. Data that
 another version may have written goes through `reading` first."""
 import collections.abc
-import contextvars
 import copy
 import dataclasses
 import datetime
@@ -27,7 +26,6 @@ from .forms import must_fit as must_fit, registered, registered_form
 from .hints import hints_of_class
 from .models import Invalid, model_form
 from .pickles import StandIn
-from .rules import doubt
 
 T = TypeVar("T")
 DEEPEST = 30
@@ -40,7 +38,6 @@ _DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
 _SCALARS = (decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, datetime.time, datetime.timedelta)
 _warned: Set[Any] = set()  # annotations
 TAG = "__type__"  # says which member of a union a value is
-times_plain = contextvars.ContextVar("holdfast times plain", default=0)  # counts the data that has stayed plain
 dependent_caches: List[Any] = []  # of other modules, which register_conversion outdates
 
 
@@ -170,7 +167,6 @@ def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
 
 
 def _warn_of_plain(hint: Any, error: Exception) -> None:
-    times_plain.set(times_plain.get() + 1)
     if hint not in _warned:
         _warned.add(hint)
         why = error if type(error) in (TypeError, Invalid) else type(error).__name__  # others may show the data
@@ -540,12 +536,7 @@ def _completed(made: Any) -> Any:
     kind, names = type(made), [field.name for field in dataclasses.fields(made)]
     for name in [name for name in names if name not in own and not hasattr(getattr(kind, name, None), "__set__")]:
         if any(other not in names and not other.startswith("_") for other in own):  # it may have been renamed
-            refusal = TypeError("it has other fields than %s has now, and no '%s'" % (kind.__name__, name))
-            if kind.__dataclass_fields__[name].init:
-                raise refusal
-            doubt(refusal, "an argument of the class %s lacks the field '%s' and has an attribute that is not a field. "
-                  "If the field was renamed, its value is lost. Declare all attributes as fields"
-                  % (kind.__name__, name))
+            raise TypeError("it has other fields than %s has now, and no '%s'" % (kind.__name__, name))
         if kind.__dataclass_fields__[name].init:
             own[name] = default_of(kind, name)
     try:
@@ -563,10 +554,8 @@ def fields_of(value: Any, write: Convert) -> Dict[str, Any]:
     hints = attributes(kind)
     for name in getattr(value, "__dict__", ()):
         if name not in hints and not _is_cache(kind, name):
-            doubt(TypeError("its %s has the attribute '%s', which is no field and would be lost; declare it as a field"
-                            % (kind.__name__, name)),
-                  "the attribute '%s' of a %s in the state is not a field, so it is not stored, and the next call does "
-                  "not get it. Declare it as a field, or make it a property" % (name, kind.__name__))
+            raise TypeError("its %s has the attribute '%s', which is no field and would be lost; declare it as a field"
+                            % (kind.__name__, name))
     if isinstance(value, (dict, list, set)):
         raise TypeError("its %s would lose its items; keep them in a field" % kind.__name__)
     return {name: write(getattr(value, name), hint) for name, hint in hints.items()}
@@ -592,9 +581,7 @@ def _is_cache(kind: Any, name: str) -> bool:
 
 def value_of(member: enum.Enum, _: Convert) -> Any:
     if member.value is None:
-        doubt(TypeError("%s would come back as None; give it another value" % member),
-              "a member of %s has the value None, so the next call gets None in its place. Give it another value"
-              % type(member).__name__)
+        raise TypeError("%s would come back as None; give it another value" % member)
     return Writer().write(member.value, Any)
 
 

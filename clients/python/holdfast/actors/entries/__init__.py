@@ -7,8 +7,6 @@ from typing import (Any, Callable, Dict, ItemsView, Iterator, KeysView, MutableM
 
 from ...errors import BadArguments
 from ..data.hints import hints_of_class
-from ..data.rules import rules_of
-from ..data.unset import left_out_by
 from ..data.values import cached, is_entries
 from .entry_drafts import EntryEffects
 from .entry_forms import EntryForm
@@ -298,8 +296,7 @@ def _form(kind: Any, name: str, hint: Any) -> EntryForm:
     if own.downgrade and (kind._version == 1 or not has_downgrade(kind)):
         raise refusal("have a downgrade that never runs; give the class a higher version= and the classmethod "
                       "downgrade()")
-    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade,
-                     left_out_by(rules_of(kind)))
+    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade)
 
 
 def has_downgrade(kind: Any) -> bool:

@@ -52,7 +52,7 @@ class Draft:
     def write(self, key: Any, value: Any, data: Any) -> None:
         """@param data: of the value; None to remove the entry"""
         weight = self.form.weigh(key, data)
-        if data is not None and self._call.reader.rules.is_strict:
+        if data is not None:
             self.form.require_readable(key, data, self._call.reader.kind)
         with self._call:
             before = self.changes.get(key)

@@ -15,10 +15,10 @@ from typing import Any, Callable, NamedTuple, Optional, Tuple
 from ...errors import BadArguments, TooLarge, Unavailable
 from ..data.copied_notes import convert_with_notes
 from ..data.flat import flat_record
-from ..data.forms import PLAIN, LeftOut, plain_number
+from ..data.forms import PLAIN, plain_number
 from ..data.places import section
 from ..data.reading import Misfit, Reader, reason
-from ..data.unset import within_limit
+from ..data.unset import NOTED, within_limit
 from ..data.values import Writer
 from .entry_pages import Stored
 
@@ -38,7 +38,6 @@ class EntryForm(NamedTuple):
     values: Any  # their annotation
     upgrade: Optional[Callable[[int, Any], Any]]
     downgrade: Optional[Callable[[int, Any], Any]] = None
-    left_out: Optional[LeftOut] = None
 
     def __str__(self) -> str:
         return "'%s' of %s" % (self.name, self.owner)
@@ -80,7 +79,7 @@ class EntryForm(NamedTuple):
                 return value
             if (flat := flat_record(self.values)) and flat.fits(data := vars(value).copy()):
                 return data
-        return within_limit(lambda left_out: Writer(left_out=left_out).write(value, self.values), self.left_out)
+        return within_limit(lambda left_out: Writer(left_out=left_out).write(value, self.values), NOTED)
 
     def weigh(self, key: Any, data: Any) -> int:
         """What a change counts for. @param data: None to remove the entry; @raises TooLarge: if it cannot be stored"""
@@ -100,11 +99,11 @@ class EntryForm(NamedTuple):
         return of_key + size
 
     def require_readable(self, key: Any, data: Any, kind: Any) -> None:
-        """A strict class must not store what it would decline in its next call."""
+        """A class must not store what it would decline in its next call."""
         if (flat := flat_record(self.values)) and flat.fits(data):
             return
         try:
-            Reader(kind).read(data, self.values, section("entries", self.name))
+            Reader(kind, is_new=True).read(data, self.values, section("entries", self.name))
         except Misfit as misfit:
             raise TypeError("%s cannot be stored: %s" % (self.entry(key), misfit)) from None
 

@@ -227,8 +227,8 @@ class ActorKit(Generic[A]):
         self._commit(name, effects, outcome.messages)
 
     def warnings(self) -> List[str]:
-        """What `strict=True` would have refused in the classes of this kit. Each class collects its warnings for as
-        long as the process runs, also in other kits."""
+        """The warnings about the classes of this kit. Each class collects its warnings for as long
+        as the process runs, also in other kits."""
         return [each for kind in self._classes.values() for each in rules_of(kind).warnings()]
 
     def is_deleted(self) -> bool:
@@ -358,7 +358,7 @@ class ActorKit(Generic[A]):
         return True
 
     def _call(self, kind: Type[Actor], call: Message, method: Optional[Method], key: Optional[str] = None) -> Any:
-        _checked(kind, call, method)
+        _checked(call, method)
         running = key is not None and (actor_turns.method_for(call.op, self._reader(call.object))
                                        if self._class_of(call.object) else method)
         if key is None or not running:
@@ -527,7 +527,7 @@ class ActorKit(Generic[A]):
         try:
             return self._run(question)
         except Exception as error:
-            raise actor_turns.error_of_question(_reply(error)) from error
+            raise actor_turns.error_in(_reply(error)) from error
 
     def _run(self, call: Message, letter: Optional[Letter] = None, is_kept: bool = False) -> Any:
         """@param letter: None for a call of the test, or a question; @param is_kept: for an idempotency key"""
@@ -551,7 +551,7 @@ class ActorKit(Generic[A]):
         try:
             others = self._other_schemas(kind)
             outcome = migration.outcome_of(kind, turn, (), others, lambda: actor_turns.run(
-                kind, turn, *split(copy.deepcopy(call.args)), self._ask, functools.partial(_checked, kind), _finish,
+                kind, turn, *split(copy.deepcopy(call.args)), self._ask, _checked, _finish,
                 True, self._entries[name].page, others))
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
@@ -565,8 +565,8 @@ class ActorKit(Generic[A]):
         if kind._holdfast_limit_ms and (monotonic() - began) * 1000 > kind._holdfast_limit_ms:
             raise Timeout("%s.%s took longer than %d ms, the time limit of its class, and had no effect; make it "
                           "faster, or raise the limit" % (name, call.op, kind._holdfast_limit_ms))
-        travels = _travels(kind, outcome.result, "the result of %s()" % call.op)
-        result = copy.deepcopy(outcome.result) if travels else outcome.result
+        encoded((outcome.result,))  # raises if it could not travel
+        result = copy.deepcopy(outcome.result)
         if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
             raise refusal
         if is_kept and (is_too_deep(result) or _least_bytes(result) > MOST_BYTES):
@@ -728,21 +728,10 @@ def _refusal_of(result: Any, letter: Letter, what_happened: str) -> Optional[Exc
         "return its key" % (*letter.message[:2], what_happened, MOST_RESULT_BYTES))
 
 
-def _checked(kind: Type[Actor], call: Message, method: Optional[Method]) -> Message:
+def _checked(call: Message, method: Optional[Method]) -> Message:
     """The call stays as it was written, for the test to look at."""
-    _travels(kind, actor_turns.as_sent(call, method).args, "an argument of %s()" % call.op)
+    encoded((actor_turns.as_sent(call, method).args,))  # raises if it could not travel
     return call
-
-
-def _travels(kind: Type[Actor], value: Any, what: str) -> bool:
-    """A test may pass a mock in place of a value that can travel, so only a strict class fails as a worker does."""
-    try:
-        encoded((value,))
-        return True
-    except Exception as refusal:  # whatever a class does
-        rules_of(kind).doubt(refusal, "%s cannot be pickled, so this call would fail on a host. Use plain data, or a "
-                             "class from the top level of a module" % what)
-        return False
 
 
 def _reply(error: Exception) -> Dict[str, Any]:

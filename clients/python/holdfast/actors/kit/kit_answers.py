@@ -59,9 +59,7 @@ class KitAnswers:
                                "further call" % call[:2])
         if first.error is not None:
             raise first.error
-        with contextlib.suppress(Exception):  # a class that is not strict may return anything in a test
-            return copy.deepcopy(first.result)
-        return first.result
+        return copy.deepcopy(first.result)
 
 
 def is_too_deep(data: Any, room: int = DEEPEST - 1) -> bool:

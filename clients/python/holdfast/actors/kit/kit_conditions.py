@@ -10,7 +10,6 @@ from typing import Any, Dict, Iterator, List, Mapping, NamedTuple, Tuple
 
 from ...errors import BadArguments, TooLarge
 from ..data.defaults import fixed_default
-from ..data.rules import rules_of
 from ..data.shapes import ANYTHING, Items, Record, Shape, shape_of, state_shape
 from ..data.values import TAG, is_tagged
 from ..paths import Declared, declared_at, field_named, is_single, members_of, steps_of
@@ -145,7 +144,7 @@ class _Comparison:
         self._shapes = [member for shape in self._path.declared.shapes  # a list is compared by its elements
                         for item in (shape.items if isinstance(shape, Items) else [shape])
                         for member in members_of(item)]
-        self._guesses = not rules_of(kind).is_strict or ANYTHING in self._shapes
+        self._guesses = ANYTHING in self._shapes
         self._value = self._read(value) if written else value
         self._may_be_number = not isinstance(self._value, str) or written and self._value == value
         if self._value is None and self._operator in _ORDERS:
@@ -207,7 +206,7 @@ class _Comparison:
         return False
 
     def _guessed(self, text: str) -> Any:
-        """Unless a strict class declares it as text, text that holds a number or a time compares as that."""
+        """Unless the class declares it as text, text that holds a number or a time compares as that."""
         if self._may_be_number and _NUMBER.fullmatch(text) and _NUMBER.fullmatch(str(self._value)):
             return Decimal(text)
         with contextlib.suppress(ValueError):

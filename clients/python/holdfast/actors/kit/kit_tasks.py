@@ -208,7 +208,7 @@ class KitTasks:
             if isinstance(result, Future):
                 done = result
             else:
-                require_done(task, result, reader.rules, channel)
+                require_done(task, result, channel)
                 done.set_result(result)
         except Exception as error:
             done.set_exception(error)

@@ -4,7 +4,7 @@ from typing import Any, Dict, List, Optional
 
 from ...errors import Unavailable
 from .. import Message
-from ..own_errors import error_of_question
+from ..own_errors import error_in
 from .lanes import Lane
 
 
@@ -24,7 +24,7 @@ class HostReads:
                 raise RuntimeError("the call of this actor has ended; ask before the method returns")
             reply = self._reply_to(question, needs_lane=True)
         if reply["code"]:
-            raise error_of_question(reply)
+            raise error_in(reply)
         return reply["result"]
 
     def fetch(self, wanted: Dict[str, Any]) -> Any:

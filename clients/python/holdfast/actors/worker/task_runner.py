@@ -11,7 +11,6 @@ from typing import Any, Awaitable, Callable, ContextManager, Deque, Dict, List, 
 from ...outages import tell
 from ..calls import Mismatch
 from ..data.reading import Reader
-from ..data.rules import rules_of
 from .failure_log import FailureLog
 from .links import ENDING, REFUSALS, Link, declined, failed, is_of_ending, unreadable, with_verdict, worker
 from ..tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
@@ -234,7 +233,7 @@ def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
 
 
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
-    require_done(attempt.task, result, rules_of(attempt.kind), attempt)
+    require_done(attempt.task, result, attempt)
     is_wanted, then = attempt.turn["task"]["wants_result"], attempt.turn["task"].get("then")
     return attempt.link.result(result_sent(attempt.task, result, attempt.kind, then) if is_wanted else None)
 

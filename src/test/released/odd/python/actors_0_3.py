@@ -216,7 +216,7 @@ class LateAssignment(Odd, type="late_assignment"):
 
 @row(REPAIRED)
 class IdsFromFactory(Odd, type="ids_from_factory"):
-    _ids = defaultdict(itertools.count().__next__)
+    _ids: ClassVar[Any] = defaultdict(itertools.count().__next__)
 
     def do(self) -> str:
         return self._count(self._ids[self.calls])
@@ -251,7 +251,7 @@ class ErrorWithSlots(Odd, type="error_with_slots"):
 
 
 @row(REPAIRED)
-class SuperOfMixin(Odd, Client, type="super_of_mixin"):
+class SuperOfMixin(Client, Odd, type="super_of_mixin"):
     def cancel_task(self, name: str) -> str:
         return "%s!" % super().cancel_task(name)
 
@@ -260,7 +260,7 @@ class SuperOfMixin(Odd, Client, type="super_of_mixin"):
 
 
 @row(REPAIRED)
-class KeywordOfMixin(Odd, Configured, time_limit=90, type="keyword_of_mixin"):
+class KeywordOfMixin(Configured, Odd, time_limit=90, type="keyword_of_mixin"):
     def do(self) -> str:
         return self._count(self._options)
 
@@ -391,7 +391,7 @@ class ListAsTupleResult(Odd, type="list_as_tuple_result"):
 
 
 @row(SAME)
-class OwnStrictKeyword(Odd, Configured, strict="very", type="own_strict_keyword"):
+class OwnStrictKeyword(Configured, Odd, strict="very", type="own_strict_keyword"):
     def do(self) -> str:
         return self._count(self._options)
 
@@ -408,7 +408,7 @@ class OwnNames(Odd, Client, type="own_names"):
 
 @row(SAME)
 class DeclaredCaches(Odd, type="declared_caches"):
-    _seen = []
+    _seen: ClassVar[list[int]] = []
     _all: ClassVar[list[int]] = []
 
     def do(self) -> str:

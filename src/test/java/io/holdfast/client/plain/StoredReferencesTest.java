@@ -7,7 +7,6 @@ import static io.holdfast.kit.Await.failureOf;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.Strict;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.bridge.CuttingProxy;
@@ -138,7 +137,6 @@ class StoredReferencesTest {
     }
   }
 
-  @Strict
   public static class FormShop extends Shop implements StateForm<FormShop.State> {
     record State(List<Consumer<String>> listeners, List<SharedQueue<String>> queues, Ear ear, String ballast,
         int sold) {
