@@ -2046,10 +2046,11 @@ export interface Host {
       number })[]; tasks: ({ name: string; running: number; waiting: number; retrying: number; failed_attempts: number;
       last_error: { ago_ms: number; text: string } | null; rate_limited?: number | null })[]; warnings: string[];
       versions?: { version: number; downgraded: boolean; other_states: number; other_entries: number } | null; indexes?:
-      ({ paths: string[]; percent: number })[] | null })[]; losses: ({ object: string; type: string; outcome: 'dropped'
-      | 'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null;
-      backups?: ({ archive: string; age_ms: number | null; every_ms: number; silent_ms: number; problem: string;
-      late_ms: number })[] | null; pauses?: ({ name: string; since_ms: number; text: string })[] | null }>;
+      ({ paths: string[]; percent: number })[] | null; delay_lacks_code?: boolean | null })[]; losses: ({ object:
+      string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest: string
+      })[]; partitions?: number | null; backups?: ({ archive: string; age_ms: number | null; every_ms: number;
+      silent_ms: number; problem: string; late_ms: number })[] | null; pauses?: ({ name: string; since_ms: number; text:
+      string })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

@@ -28,11 +28,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param warnings what their class does that may lose data; at most ten sentences
  * @param versions empty if all states and entries have the version of the class, and it stores that version
  * @param indexes empty if its class declares none
+ * @param delayLacksCode true if the delay waits for code that can take the call
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
     Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls,
     List<TaskUse> tasks, List<String> warnings, @AbsentIfEmpty Optional<VersionUse> versions,
-    @AbsentIfEmpty Optional<List<IndexUse>> indexes) {
+    @AbsentIfEmpty Optional<List<IndexUse>> indexes, @AbsentIfEmpty Optional<Boolean> delayLacksCode) {
   private static final int MOST_STALLS = 3;
 
   /**
@@ -68,19 +69,11 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
     warnings = warnings.stream().distinct().limit(Warnings.MOST).toList();
   }
 
-  /** Without indexes. */
-  public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
-      long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls, List<TaskUse> tasks,
-      List<String> warnings, Optional<VersionUse> versions) {
-    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, warnings, versions,
-        Optional.empty());
-  }
-
   /** Without warnings and versions. */
   public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
       long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls, List<TaskUse> tasks) {
     this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, List.of(),
-        Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Without kept messages, stalls and tasks. */
@@ -98,14 +91,16 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
 
   private ActorUse plus(ActorUse other) {
     Comparator<Overview.Event> byAge = Comparator.comparingLong(Overview.Event::agoMs);
+    ActorUse longer = other.delay.isPresent()
+        && (delay.isEmpty() || other.delay.get().agoMs() > delay.get().agoMs()) ? other : this;
     return new ActorUse(type, actors + other.actors, loaded + other.loaded, onDisk + other.onDisk,
-        waiting + other.waiting, Stream.concat(delay.stream(), other.delay.stream()).max(byAge),
+        waiting + other.waiting, longer.delay,
         failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge),
         kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList(),
         Stream.concat(tasks.stream(), other.tasks.stream()).toList(),
         Stream.concat(warnings.stream(), other.warnings.stream()).toList(),
-        Stream.concat(versions.stream(), other.versions.stream()).reduce(VersionUse::plus), indexes)
-        .withIndexes(other.indexes.orElse(List.of()), List.of());
+        Stream.concat(versions.stream(), other.versions.stream()).reduce(VersionUse::plus), indexes,
+        longer.delayLacksCode).withIndexes(other.indexes.orElse(List.of()), List.of());
   }
 
   /** Adds indexes, and the warnings about those that are missing. */
@@ -116,6 +111,6 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
             BinaryOperator.minBy(Comparator.comparingInt(IndexUse::percent)), LinkedHashMap::new)).values());
     return new ActorUse(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks,
         Stream.concat(warnings.stream(), advice.stream()).toList(), versions,
-        all.isEmpty() ? Optional.empty() : Optional.of(all));
+        all.isEmpty() ? Optional.empty() : Optional.of(all), delayLacksCode);
   }
 }

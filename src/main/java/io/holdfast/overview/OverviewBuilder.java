@@ -122,7 +122,7 @@ public final class OverviewBuilder {
 
   private void findStuck(ActorUse type) {
     type.stalls().stream().filter(stall -> stall.isStuck(thresholds)).forEach(stall -> stuck.add(stall.asFinding()));
-    type.delay().filter(delay -> ActorDelays.isStuck(delay, thresholds)).ifPresent(delay ->
+    type.delay().filter(delay -> ActorDelays.isStuck(type, thresholds)).ifPresent(delay ->
         stuck.add(Finding.ACTORS_WAIT.with(List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
     type.lastFailure().filter(failure -> failure.agoMs() < FAILURE_IS_NEW_MS).ifPresent(failure ->

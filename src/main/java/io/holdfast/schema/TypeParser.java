@@ -110,10 +110,8 @@ public final class TypeParser {
       return new Items(read(node.get("items")), isSet(node, "uniqueItems"), isSet(node, "uniqueItems") && !inModel,
           text(node.get("x-collection")));
     } else if (type.equals("object") || node.get("additionalProperties") != null) {
-      Mapping map = new Mapping(node.get("propertyNames") == null ? Scalar.TEXT : read(node.get("propertyNames")),
+      return new Mapping(node.get("propertyNames") == null ? Scalar.TEXT : read(node.get("propertyNames")),
           read(node.get("additionalProperties")), isSet(node, "x-pairs"), inModel);
-      boolean isOutline = type.isEmpty() && isSet(node, "x-omitted"); // which does not tell a map from a list
-      return isOutline ? new Union(List.of(map, new Items(map.values(), false, false, ""), Type.ANYTHING), false) : map;
     }
     return type.equals("null") ? Type.NULL : scalar(node, type);
   }

@@ -322,12 +322,14 @@ class FailedMessagesTest extends Steps {
       boxes.actor().pack(Size.SMALL);
       boxes.advance(Duration.ofSeconds(9)).actor(Box.class, "2").pack(Size.SMALL);
       boxes.restart(older).advance(Duration.ofSeconds(53));
-      assertThat(ActorDelays.isStuck(boxes.use().delay().orElseThrow(), usual)).isFalse();
+      assertThat(ActorDelays.isStuck(boxes.use(), usual)).isFalse();
       Event delay = boxes.advance(Duration.ofSeconds(8)).use().delay().orElseThrow();
       assertThat(delay.text()).contains("box/1");
-      assertThat(ActorDelays.isStuck(delay, usual)).as(delay.text()).isTrue();
+      assertThat(ActorDelays.isStuck(boxes.use(), usual)).as(delay.text()).isTrue();
     }
-    assertThat(ActorDelays.isStuck(new Event(59_000, "A message of 'box/1' waits for full.put"), usual)).isFalse();
+    Event worded = new Event(59_000, "A message of 'box/1' waits for a class that can read its arguments");
+    assertThat(ActorDelays.isStuck(new ActorUse("box", 1, 1, 0, 1, Optional.of(worded), 0, Optional.empty()), usual))
+        .isFalse();
   }
 
   @Test

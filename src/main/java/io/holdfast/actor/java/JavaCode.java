@@ -266,8 +266,9 @@ final class JavaCode implements ActorCode, ActorScope {
         if (activation.isContinuation()) {
           return UnreadableResults.declined(home, activation, unfit.getMessage());
         }
-        return new Unavailable(call + " waits for a class that can read its arguments (" + unfit.getMessage()
-            + "); deploy one, or discard it with 'holdfast failed'");
+        return HoldfastException.about(home.actorClass().name(), false, new Unavailable(call + " waits for a class "
+            + "that can read its arguments (" + unfit.getMessage() + "); deploy one, or discard it with "
+            + "'holdfast failed'"));
       }
     }
 

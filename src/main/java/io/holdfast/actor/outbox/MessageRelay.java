@@ -19,6 +19,8 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
+import io.holdfast.overview.ActorDelays;
+import io.holdfast.overview.ActorDelays.Delay;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.Backoff;
 import io.vertx.core.Future;
@@ -218,6 +220,7 @@ public final class MessageRelay {
     private boolean isPausing;
     private long pauses; // 0 if the latest round has delivered something
     private String trouble; // why it has not
+    private boolean lacksCode; // whether that trouble is a wait for other code
 
     Target(String name) {
       this.name = name;
@@ -498,6 +501,7 @@ public final class MessageRelay {
 
   private void pause(Target target, Attempt first) {
     HoldfastException why = first.failure(); // null if the target has taken it, and the sender could not store that
+    target.lacksCode = ActorDelays.lacksCode(why);
     target.trouble = why == null || first.isWithdrawn ? null : !first.isFinal() ? why.toString()
         : "It has failed, and is kept as failed when its sender's class can run. " + why;
     if (!target.isPausing && outboxes.isOpen()) {
@@ -594,18 +598,19 @@ public final class MessageRelay {
   }
 
   /** For each type of sender, the message that has waited longest. */
-  public Map<ActorCounts, Event> longestWaiting() {
+  public Map<ActorCounts, Delay> longestWaiting() {
     synchronized (outboxes) {
       Map<ActorCounts, Message> oldest = new HashMap<>();
       targets.values().stream().limit(MOST_LOOKED_AT).map(target -> target.byAge.first().messages.element())
           .forEach(message -> oldest.merge(message.sender.counts, message,
               (one, other) -> one.sinceMs <= other.sinceMs ? one : other));
-      Map<ActorCounts, Event> shown = new HashMap<>();
+      Map<ActorCounts, Delay> shown = new HashMap<>();
       oldest.forEach((type, message) -> {
         Target target = message.lane.target;
-        shown.put(type, new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.sender.name
+        shown.put(type, new Delay(new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.sender.name
             + "' waits for " + target.name + "." + message.fact.call().op()
-            + (target.trouble == null ? "" : ": " + ActorFact.shown(target.trouble))));
+            + (target.trouble == null ? "" : ": " + ActorFact.shown(target.trouble))),
+            target.trouble != null && target.lacksCode));
       });
       return shown;
     }

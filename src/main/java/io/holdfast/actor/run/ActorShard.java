@@ -26,6 +26,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
@@ -38,6 +39,7 @@ import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.session.NeededAnswers;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.overview.ActorDelays;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.WorkerReports;
 import io.vertx.core.Future;
@@ -306,8 +308,8 @@ public final class ActorShard {
   private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {
     table.host.sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
     if (common == null && actor.code() != null && actor.runtime.type().model().find(message.operation()) == null) {
-      throw new Unavailable(message + " did not run: the class at this host has no such operation; deploy the later "
-          + "class on every host");
+      throw HoldfastException.about(ActorNames.type(actor.name()), false, new Unavailable(message + " did not run: the "
+          + "class at this host has no such operation; deploy the later class on every host"));
     }
   }
 
@@ -752,7 +754,8 @@ public final class ActorShard {
         Retry retry = call.retry(loop.nowMs());
         retries.put(call.due().name(), retry);
         cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name()
-            + "' of '" + cell.name + "' cannot run: " + ActorFact.shown(retry.error()));
+            + "' of '" + cell.name + "' cannot run: " + ActorFact.shown(retry.error()),
+            ActorDelays.lacksCode(retry.error()));
       }
     }
     retries.values().removeIf(retry -> !retry.due().equals(all.get(retry.due().name())));

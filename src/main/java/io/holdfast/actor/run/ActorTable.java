@@ -37,10 +37,10 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.overview.ActorDelays.Delay;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
-import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.system.FileFailure;
 import io.holdfast.system.MappedIterator;
@@ -456,7 +456,7 @@ public final class ActorTable implements ServedTable {
   /** All types that have a class or actors, sorted. */
   public List<ActorUse> use() {
     classes.models().forEach(model -> counts.computeIfAbsent(model.name(), ActorCounts::new));
-    Map<ActorCounts, Event> waiting = outboxes.messages.longestWaiting();
+    Map<ActorCounts, Delay> waiting = outboxes.messages.longestWaiting();
     long nowMs = shards.get(0).loop.nowMs();
     Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls.stalls().stream())
         .map(Stall::of).collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));

@@ -1,5 +1,6 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.overview.ActorDelays.Delay;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
@@ -40,6 +41,7 @@ public final class ActorCounts {
   private long delayedSinceMs;
   private long delayedMs;
   private String delay;
+  private boolean delayLacksCode;
 
   public ActorCounts(String type) {
     this.type = type;
@@ -81,13 +83,14 @@ public final class ActorCounts {
   }
 
   /** A reminder could not run. Younger ones are tried more often, and must not hide the one that has waited longest. */
-  public synchronized void delayed(long nowMs, long lateMs, String what) {
+  public synchronized void delayed(long nowMs, long lateMs, String what, boolean lacksCode) {
     if (delay != null && nowMs - delayedMs <= DELAY_IS_OVER_MS && nowMs - lateMs > delayedSinceMs + CLOCK_DRIFT_MS) {
       return;
     }
     delayedSinceMs = nowMs - lateMs;
     delayedMs = nowMs;
     delay = what;
+    delayLacksCode = lacksCode;
   }
 
   /** A reminder has run that could not before. If others still cannot, they say so again. */
@@ -96,14 +99,15 @@ public final class ActorCounts {
   }
 
   /** @param message the one that has waited longest; null if none waits */
-  public synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, List<String> warnings,
+  public synchronized ActorUse use(long nowMs, Delay message, List<Stall> stalls, List<String> warnings,
       Optional<VersionUse> otherVersions) {
-    Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
-        : new Event(nowMs - delayedSinceMs, delay);
-    return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
-        Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
-        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
+    Delay reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
+        : new Delay(new Event(nowMs - delayedSinceMs, delay), delayLacksCode);
+    Optional<Delay> longest = Stream.of(message, reminder).filter(Objects::nonNull)
+        .max(Comparator.comparingLong(each -> each.event().agoMs()));
+    return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(), longest.map(Delay::event),
+        failed, Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
         tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(), warnings,
-        otherVersions);
+        otherVersions, Optional.empty(), longest.map(Delay::lacksCode).filter(lacks -> lacks));
   }
 }

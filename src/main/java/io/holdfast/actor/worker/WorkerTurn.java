@@ -418,7 +418,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         home.run(() -> result.tryFail(UnreadableResults.declined(home, activation, unreadable.get())));
         return;
       } else if (unfit != null) {
-        throw new Unavailable(call + " did not run: " + unfit);
+        throw HoldfastException.about(unreadable.isPresent() ? type : null, false,
+            new Unavailable(call + " did not run: " + unfit));
       }
       outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
