@@ -7,7 +7,6 @@ import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.object.Clock;
 import io.holdfast.object.instance.Recipes;
 import io.holdfast.system.OwnThreads;
@@ -51,7 +50,6 @@ final class HostStart {
 
   /** Does what takes long: reads the declarations of all types, then opens the journal. */
   private static KnownTypes read(HostOptions options, Recipes recipes) throws IllegalAccessException {
-    RecordForm.configured(); // refuses an invalid setting before any call depends on it
     RemovedSettings.refusalOfSwitches(System.getenv()).ifPresent(refusal -> {
       throw new IllegalArgumentException(refusal);
     });

@@ -17,7 +17,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ShownResults;
@@ -25,7 +24,6 @@ import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.overview.ObjectSummary;
 import io.holdfast.schema.ValueParts;
-import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -60,7 +58,6 @@ final class Calls {
   private final TypedBodies typed;
   private final ActorApis apis;
   private final DroppedFields dropped = new DroppedFields();
-  private final boolean showsUndeclared = RecordForm.showsUndeclared();
 
   Calls(Host host, HttpOptions options) {
     this.host = host;
@@ -93,8 +90,7 @@ final class Calls {
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(header -> allLines(request, header)),
         IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
-    call.undeclared = new Encoder.Undeclared(showsUndeclared,
-        (declared, name) -> dropped.add(ActorNames.type(object), operation, declared, name));
+    call.undeclared = (declared, name) -> dropped.add(ActorNames.type(object), operation, declared, name);
     if (isTyped) {
       call.answerWithin(api.operation(operation).result());
     }

@@ -37,8 +37,7 @@ final class DroppedFields {
     String name = key instanceof StringValue text && NAME.matcher(text.value()).matches() ? text.value() : "(a key)";
     if (known.add(new DroppedField(owner, Value.of(name)))) {
       log.warn("Over HTTP, the result of {}.{} loses the field '{}', which {} does not declare. If callers need it, "
-          + "declare it, or see HOLDFAST_VALUE_FORMS in docs/upgrading.md#results-of-05", actorType,
-          printable(operation), name, printable(owner));
+          + "declare it", actorType, printable(operation), name, printable(owner));
     }
   }
 

@@ -10,6 +10,7 @@ import io.holdfast.model.binding.LazyHandle;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.UnfitPart;
 import io.holdfast.model.binding.beans.HiddenProperties;
+import io.holdfast.model.binding.records.MarkedRecord;
 import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.model.binding.schemas.StoredKind;
 import io.holdfast.model.marks.AbsentIfEmpty;
@@ -69,6 +70,7 @@ public final class RecordShape implements Conversion {
 
   private RecordShape(Class<?> fact, Conversions parts) {
     this(TypeFactory.defaultInstance().constructType(fact), parts);
+    Arrays.setAll(conversions, i -> MarkedRecord.ifMarked(fact, conversions[i]));
     if (!parts.annotatedRecords().isEmpty()) { // a snapshot must not lose what a replay has read, in whichever fact
       Class<?> facts = Arrays.stream(fact.getInterfaces()).filter(Class::isSealed).findFirst().orElse(fact);
       Arrays.setAll(conversions, i -> Conversion.of(conversions[i].expects(),

@@ -20,6 +20,7 @@ import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.checks.CopyCheck.Kind;
 import io.holdfast.model.binding.checks.CopyCheck.Loss;
 import io.holdfast.model.binding.checks.RoundTrip;
+import io.holdfast.model.binding.records.MarkedRecord;
 import io.holdfast.model.binding.records.StateConversion;
 import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.model.binding.schemas.JavaSchemas;
@@ -166,11 +167,10 @@ public final class StateModel {
     }
     try {
       JavaType record = TypeFactory.defaultInstance().constructType(state);
-      Conversion shape = isOneValue ? new RecordShape(record, parts) : parts.record(record); // a state is a dict
+      Conversion shape = isOneValue ? MarkedRecord.ifMarked(state, new RecordShape(record, parts)) // a state is a dict
+          : parts.record(record);
       StoredKind.ofComponents(state);
-      if (RecordForm.current() != RecordForm.PLAIN) {
-        parts.requireUsableAnnotations();
-      }
+      parts.requireUsableAnnotations();
       return parts.annotatedRecords().isEmpty() && ClassFields.isFlat(state) ? shape : new StateConversion(shape);
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException("the record " + state.getName()

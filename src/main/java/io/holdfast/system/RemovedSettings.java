@@ -25,7 +25,10 @@ public final class RemovedSettings {
       new Removal("A call is now always withdrawn at its timeout. Keep the call's own future if you need a late "
           + "result, and then unset it", "HOLDFAST_WAITS", "holdfast.waits"),
       new Removal("Two proxies of one object are now always equal, and an exception keeps its class. Use an "
-          + "IdentityHashMap to tell proxies apart, and then unset it", "HOLDFAST_PROXIES", "holdfast.proxies"));
+          + "IdentityHashMap to tell proxies apart, and then unset it", "HOLDFAST_PROXIES", "holdfast.proxies"),
+      new Removal("If it has the value 0.3 or 0.3-exact, first mark each record that has Jackson's annotations with "
+          + "@PlainForm, or its stored values may be misread. Then unset it", "HOLDFAST_VALUE_FORMS",
+          "holdfast.valueForms"));
 
   /** The keys of a configuration, and the options of commands. */
   private static final List<Removal> SETTINGS = List.of(

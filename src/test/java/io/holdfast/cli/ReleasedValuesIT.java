@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,10 @@ class ReleasedValuesIT {
   private static final String V03 = "2fe021ff";
   private static final String V04 = "49d6d624";
   private static final String V05 = "124251ae";
+  /** The records whose annotations cannot be followed. A state may have them only with the mark. */
+  private static final String UNUSABLE = "Swapped|Conflicting|Code|Kind";
+  private static final String ANNOTATED =
+      "(?!(?:State|Street|IgnoredType|SecondsBeside|InList|InSet|InKey|Sealed)\\()\\w+";
 
   @TempDir
   Path directory;
@@ -37,33 +42,25 @@ class ReleasedValuesIT {
     Map<String, String> later = recorded(V04);
     expected.replaceAll((step, answer) -> step.endsWith(" form") ? later.getOrDefault(step, answer) : answer);
     expected.putAll(answers(TABLE.resolve("ambiguous.txt")));
-    assertThat(run(V03, "")).containsAllEntriesOf(expected);
+    assertThat(run(V03, UNUSABLE)).containsAllEntriesOf(expected);
   }
 
   @LongTest
   @Test
   void dataOfVersion05GivesItsAnswers() throws Exception {
-    assertThat(run(V05, "")).containsAllEntriesOf(recorded(V05));
+    assertThat(run(V05, UNUSABLE)).containsAllEntriesOf(recorded(V05));
   }
 
   @ReleaseTest
   @Test
   void dataOfVersion04GivesItsAnswers() throws Exception {
-    assertThat(run(V04, "")).containsAllEntriesOf(recorded(V04));
-  }
-
-  @ReleaseTest
-  @Test
-  void theSettingGivesAllAnswersOfVersion03() throws Exception {
-    assertThat(run(V03, "0.3")).containsAllEntriesOf(recorded(V03));
+    assertThat(run(V04, UNUSABLE)).containsAllEntriesOf(recorded(V04));
   }
 
   @LongTest
   @Test
-  void serveRefusesAnUnknownValueOfTheSetting() throws Exception {
-    Ended ended = CommandRun.fork(directory, Map.of("HOLDFAST_VALUE_FORMS", "3"), "serve", "--check").ended();
-    assertThat(ended.code()).isEqualTo(2);
-    assertThat(ended.onlyError()).contains("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
+  void withItsAnnotatedRecordsMarkedPlainDataOfVersion03GivesAllItsAnswers() throws Exception {
+    assertThat(run(V03, ANNOTATED)).containsAllEntriesOf(recorded(V03));
   }
 
   /** A call that a release refused may work now. */
@@ -85,11 +82,17 @@ class ReleasedValuesIT {
     return answers;
   }
 
-  private Map<String, String> run(String version, String setting) throws Exception {
-    List<String> java = HostJvm.javaFrom(HostJvm.CLASS_PATH + File.pathSeparator + "classes");
+  /** @param marked matches the names of the records that get {@code @PlainForm} */
+  private Map<String, String> run(String version, String marked) throws Exception {
+    Path cases = Files.writeString(directory.resolve("Cases.java"), Files.readString(TABLE.resolve("Cases.java"))
+        .replaceAll("\\brecord (" + marked + ")\\(", "@io.holdfast.model.PlainForm $0"));
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-parameters", "-proc:none", "-cp",
+        HostJvm.CLASS_PATH, "-d", directory.resolve("present").toString(), cases.toString(),
+        TABLE.resolve("Keeper.java").toString(), TABLE.resolve("OddValues.java").toString())).isZero();
+    List<String> java = HostJvm.javaFrom(HostJvm.CLASS_PATH + File.pathSeparator + "present");
     java.addAll(List.of("OddValues", "use", "data", "out"));
     for (List<String> command : List.of(List.of("tar", "-xzf", TABLE.resolve(version + ".tar.gz").toString()), java)) {
-      Ended ended = CommandRun.program(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended();
+      Ended ended = CommandRun.program(directory, Map.of(), command).ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
     return answers(directory.resolve("out"));

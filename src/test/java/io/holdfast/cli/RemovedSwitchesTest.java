@@ -27,7 +27,8 @@ class RemovedSwitchesTest {
   Path directory;
 
   @ParameterizedTest
-  @CsvSource({"HOLDFAST_WAITS, 0.6, withdrawn", "HOLDFAST_PROXIES, 0.7, IdentityHashMap"})
+  @CsvSource({"HOLDFAST_WAITS, 0.6, withdrawn", "HOLDFAST_PROXIES, 0.7, IdentityHashMap",
+      "HOLDFAST_VALUE_FORMS, 0.3, @PlainForm"})
   void aCommandNamesTheStep(String variable, String value, String step) throws Exception {
     for (String[] command : new String[][] {{"serve", "--check"}, {"journal", "inspect"}}) {
       Ended ended = CommandRun.run(directory, Map.of(variable, value), command);
@@ -41,7 +42,7 @@ class RemovedSwitchesTest {
   public static final class Starts {
     public static void main(String[] arguments) {
       if (arguments.length > 1) {
-        System.setProperty(arguments[1], "0.6");
+        System.setProperty(arguments[1], "0.3");
       }
       Vertx vertx = Vertx.vertx();
       print(Host.start(vertx, new HostOptions().setData(Path.of("data"))));
@@ -60,10 +61,10 @@ class RemovedSwitchesTest {
   void aHostAndAClientInAProgramDoNotStart() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = String.valueOf(silent.getLocalPort());
-      assertThat(starts(Map.of("HOLDFAST_WAITS", "0.6"), port)).hasSize(3)
-          .allMatch(line -> line.contains("variable HOLDFAST_WAITS has been removed"));
-      assertThat(starts(Map.of(), port, "holdfast.waits")).hasSize(3)
-          .allMatch(line -> line.contains("property holdfast.waits has been removed"));
+      assertThat(starts(Map.of("HOLDFAST_VALUE_FORMS", "0.3"), port)).hasSize(3)
+          .allMatch(line -> line.contains("variable HOLDFAST_VALUE_FORMS has been removed"));
+      assertThat(starts(Map.of(), port, "holdfast.valueForms")).hasSize(3)
+          .allMatch(line -> line.contains("property holdfast.valueForms has been removed"));
     }
     assertThat(directory.resolve("data")).doesNotExist();
   }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.AnnotatedRecordTest.Card;
 import io.holdfast.model.AnnotatedRecordTest.Cards;
 import io.holdfast.model.AnnotatedRecordTest.Forms;
@@ -213,8 +214,8 @@ class RecordFormTest {
 
   @ParameterizedTest
   @MethodSource("io.holdfast.model.AnnotatedRecordTest#others")
-  void withTheSettingRecordsArePlainAndTheAnnotatedFormIsStillRead(Forms forms) {
-    RecordForm form = RecordForm.parse("0.3");
+  void inThePlainFormTheAnnotatedFormIsStillRead(Forms forms) {
+    RecordForm form = RecordForm.PLAIN;
     Value annotated = JavaValues.toValue(forms.record());
     Conversion typed = new Conversions(Conversions.TypeUse.ANY)
         .of(forms.record().getClass(), TypeBindings.emptyBindings());
@@ -223,15 +224,76 @@ class RecordFormTest {
         .isEqualTo(annotated);
   }
 
-  @Test
-  void entriesIgnoreTheSetting() {
-    assertThat(RecordForm.PLAIN.apply(() -> EntryModel.of(Term.class).toValue(new Term(31_000L))))
-        .isEqualTo(json("{'millis':31.0}"));
+  @PlainForm
+  record PlainTerm(
+      @JsonSerialize(converter = InSeconds.class) @JsonDeserialize(converter = InMillis.class) Long millis) {
+  }
+
+  record Order(@JsonProperty("orderId") int orderId, PlainTerm term) {
+  }
+
+  record Loan(@JsonIgnore String code, PlainTerm term) {
+  }
+
+  /** Stands for the user's record around one of a library. */
+  @PlainForm
+  record Around(Term term) {
+  }
+
+  @PlainForm
+  record PlainClashing(@JsonProperty("x") int a, @JsonProperty("x") int b) {
   }
 
   @Test
-  void anUnknownSettingIsRefused() {
-    assertThat(RecordForm.parse("0.3-exact")).isEqualTo(RecordForm.PLAIN);
-    assertThatThrownBy(() -> RecordForm.parse("0.5")).hasMessageContainingAll("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
+  void aMarkedRecordIsPlainWhereverItIs() {
+    PlainTerm term = new PlainTerm(31_000L);
+    Map.of(term, "{'millis':31000}", new Order(1, term), "{'orderId':1,'term':{'millis':31000}}",
+        new Around(new Term(31_000L)), "{'term':{'millis':31000}}", new PlainClashing(1, 2), "{'a':1,'b':2}")
+        .forEach((record, stored) -> {
+          assertThat(JavaValues.toValue(record)).isEqualTo(json(stored));
+          assertThat(JavaValues.toJava(json(stored), record.getClass())).isEqualTo(record);
+          assertThat(store(record, record)).isEqualTo(json(stored));
+          assertThat(StateModel.toJava(json(stored), record.getClass())).isEqualTo(record);
+        });
+    assertThat(new RecordShape(Around.class).toJava(json("{'term':{'millis':31000}}")))
+        .isEqualTo(new Around(new Term(31_000L)));
+  }
+
+  @Test
+  void aStateThatIsOlderThanTheMarkShowsItsFormByTheKindOfItsNumber() {
+    assertThat(StateModel.toJava(json("{'millis':31.0}"), PlainTerm.class)).isEqualTo(new PlainTerm(31_000L));
+  }
+
+  @Test
+  void aComparisonAlsoFindsAValueThatIsOlderThanTheMark() {
+    assertThat(StoredRecords.isFormOf(json("{'millis':31.0}"), () -> JavaValues.toValue(new PlainTerm(31_000L))))
+        .isTrue();
+  }
+
+  @Test
+  void entriesIgnoreTheMark() {
+    PlainTerm term = new PlainTerm(31_000L);
+    Map.of(term, "{'millis':31.0}", new Loan(null, term), "{'term':{'millis':31.0}}").forEach((record, stored) -> {
+      EntryModel entries = EntryModel.of(record.getClass());
+      assertThat(entries.toValue(record)).isEqualTo(json(stored));
+      entries.requireComesBack(record, json(stored));
+    });
+  }
+
+  @PlainForm(false)
+  record Answered(@JsonSerialize(converter = InSeconds.class) @JsonDeserialize(converter = InMillis.class) Long ms) {
+  }
+
+  record Unanswered(@JsonSerialize(converter = InSeconds.class) @JsonDeserialize(converter = InMillis.class) Long ms) {
+  }
+
+  @Test
+  void theLogAsksAboutConvertersUnlessTheRecordAnswers() {
+    try (LogLines log = new LogLines("io.holdfast.model.binding.AnnotatedRecord")) {
+      assertThat(JavaValues.toJava(json("{'ms':31}"), Answered.class)).isEqualTo(new Answered(31_000L));
+      assertThat(JavaValues.toJava(json("{'ms':31}"), Unanswered.class)).isEqualTo(new Unanswered(31_000L));
+      assertThat(log.messages()).filteredOn(line -> line.contains("nswered")).singleElement().asString()
+          .contains("Unanswered", "@PlainForm");
+    }
   }
 }

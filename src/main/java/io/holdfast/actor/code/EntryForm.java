@@ -76,7 +76,7 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
   /** Returns the value as an earlier version stores it. Throws what the user's functions throw. */
   public Value downgraded(long version, Object object) {
     Value value = downgrade == null ? values.toValue(object)
-        : EntryModel.FORM.apply(() -> JavaValues.toValue(downgrade.apply(version, object)));
+        : EntryModel.inForm(() -> JavaValues.toValue(downgrade.apply(version, object)));
     if (value == Value.none()) {
       throw new IllegalStateException("the function of downgradeWith() has returned null");
     }

@@ -70,7 +70,7 @@ public final class KitReader {
   }
 
   public <V> V entry(String name, StoredEntry stored, Class<V> values) {
-    Supplier<V> asStored = () -> EntryModel.FORM.apply(() -> JavaValues.toJava(stored.value(), values));
+    Supplier<V> asStored = () -> EntryModel.inForm(() -> JavaValues.toJava(stored.value(), values));
     return running == null || haveRun.size() == 1 || stored.version() > running.state.version() ? asStored.get()
         : read(stored.version(),
             code -> formOf(code, name) != null && boxed(formOf(code, name).values().type()) == boxed(values), asStored,

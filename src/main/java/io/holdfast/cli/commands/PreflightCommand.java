@@ -14,7 +14,6 @@ import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.RecipeDeployment;
 import io.holdfast.host.SharedVerticle;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.server.settings.DeployedClasses;
 import io.holdfast.server.settings.Setting;
@@ -154,7 +153,6 @@ public final class PreflightCommand implements CliCommand {
 
   private static NewCode instantiate(Actors classes, Vertx vertx) {
     try {
-      RecordForm.configured();
       return classes.dryReader(vertx, System::currentTimeMillis);
     } catch (RuntimeException | LinkageError e) {
       throw new UsageException("preflight: a class cannot be deployed or instantiated: "

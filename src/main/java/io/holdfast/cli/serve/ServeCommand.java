@@ -7,7 +7,6 @@ import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.model.Names;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.server.ServeInput;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.ExitCode;
@@ -168,11 +167,6 @@ public final class ServeCommand implements CliCommand {
       Thread reader = new Thread(() -> endWith(terminal.in()), "end-with-input");
       reader.setDaemon(true);
       reader.start();
-    }
-    try {
-      RecordForm.configured();
-    } catch (IllegalArgumentException invalid) {
-      throw new UsageException(invalid.getMessage());
     }
     if (isPrivate) {
       new PrivateHosts(terminal, this::privateSettings, PrivateHosts.IDLE, ServeCommand::halt).serve(Path.of(data));

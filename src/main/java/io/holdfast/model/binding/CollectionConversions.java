@@ -161,7 +161,7 @@ final class CollectionConversions {
     try {
       return key.toKey(object);
     } catch (UnsuitableValue dict) {
-      // A map has no other form, so a record with a hidden component is the key that it was in version 0.3.
+      // A map has no other form, so a record with a hidden component is the key of all its components.
       if (RecordForm.current() != RecordForm.ANNOTATED_ONLY && RecordForm.current() != RecordForm.PLAIN) {
         return RecordForm.PLAIN.apply(() -> keyOf(object, key));
       }

@@ -5,7 +5,6 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.Collections;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -98,7 +97,7 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
     });
   }
 
-  public static Value write(Conversion type, Object record, Consumer<Object> warnOfHiddenPart) {
+  public static Value write(Conversion type, Object record) {
     ContainerUse use = CURRENT.get();
     return use.insideRecord(() -> {
       if (use.compares() && READ_AS_PLAIN.contains(record)) {
@@ -112,7 +111,6 @@ public record ContainerUse(Object container, boolean compares, boolean keepsAll)
       }
       if (!use.compares()) {
         READ_AS_PLAIN.remove(record);
-        warnOfHiddenPart.accept(record);
       }
       return type.toValue(record);
     });

@@ -12,6 +12,7 @@ import io.holdfast.model.binding.beans.CopyWatch;
 import io.holdfast.model.binding.beans.DataObjectConversion;
 import io.holdfast.model.binding.records.AnnotatedRecord;
 import io.holdfast.model.binding.records.ImmutableRecord;
+import io.holdfast.model.binding.records.MarkedRecord;
 import io.holdfast.model.binding.records.ReusingList;
 import io.holdfast.model.reference.ProxyConversion;
 import io.holdfast.value.NoneValue;
@@ -269,11 +270,11 @@ public final class Conversions {
   public Conversion record(JavaType type) {
     RecordShape plain = new RecordShape(type, this);
     if (!JacksonMarks.areOn(type.getRawClass())) {
-      return plain;
+      return MarkedRecord.ifMarked(type.getRawClass(), plain);
     }
     AnnotatedRecord record = new AnnotatedRecord(type, plain);
     annotated.add(record);
-    return record;
+    return MarkedRecord.ifMarked(type.getRawClass(), record);
   }
 
   /** The annotated records in the types that were converted so far. */
@@ -283,11 +284,7 @@ public final class Conversions {
 
   /** Throws an {@link IllegalArgumentException} if the annotations of one of them cannot be followed. */
   public void requireUsableAnnotations() {
-    for (AnnotatedRecord record : annotated) {
-      if (record.refusal() != null) {
-        throw new IllegalArgumentException(record.refusal());
-      }
-    }
+    annotated.forEach(AnnotatedRecord::requireUsable);
   }
 
   /** Returns true if Jackson writes the objects of this class property by property. */

@@ -16,13 +16,12 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** How the values of an actor's entries are stored and read back, by the rules for a state. Immutable. */
 @ApiStatus.Internal
 public final class EntryModel {
-  /** Version 0.3 had no entries, so they have this form whatever the setting says. */
-  public static final RecordForm FORM = RecordForm.ANNOTATED_ONLY;
   private static final ClassValue<EntryModel> OF_CLASS = new PerClass<>(EntryModel::new);
   private static final Set<Class<?>> IMMUTABLE = Set.of(String.class, Boolean.class, Character.class, Byte.class,
       Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
@@ -40,7 +39,7 @@ public final class EntryModel {
       Conversion any = HiddenProperties.storing(parts.of(this.type));
       parts.requireUsableAnnotations();
       conversion = parts.annotatedRecords().isEmpty() ? any : Conversion.of(any.expects(),
-          value -> FORM.apply(() -> any.toJava(value)), object -> FORM.apply(() -> any.toValue(object)));
+          value -> inForm(() -> any.toJava(value)), object -> inForm(() -> any.toValue(object)));
     } catch (StackOverflowError e) {
       throw new IllegalArgumentException(type.getName() + " contains itself; declare the nested component as "
           + "io.holdfast.value.Value", e);
@@ -51,6 +50,11 @@ public final class EntryModel {
   /** @throws IllegalArgumentException if no object of the class has a value */
   public static EntryModel of(Class<?> type) {
     return OF_CLASS.get(type);
+  }
+
+  /** Runs a conversion of an entry. None was ever stored in the plain form, so no mark may change its meaning. */
+  public static <T> T inForm(Supplier<T> conversion) {
+    return RecordForm.ignoringMarks(() -> RecordForm.checked(conversion));
   }
 
   private static boolean isImmutable(JavaType type, Set<JavaType> seen) {

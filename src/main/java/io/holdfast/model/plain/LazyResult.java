@@ -2,7 +2,6 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.binding.MethodForm;
-import io.holdfast.model.binding.beans.PublishingBeans;
 import io.holdfast.system.PerClass;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -33,7 +32,7 @@ public record LazyResult(Class<?> source, Method subscribe, boolean hasMany) {
   private static final Pattern SINGLE = Pattern.compile(
       "reactor\\.core\\.publisher\\.Mono|" + Pattern.quote(UNI) + "|" + RX + "(Single|Maybe|Completable)Source");
   private static final ClassValue<Optional<LazyResult>> OF_CLASS = new PerClass<>(type ->
-      supertype(type, SOURCE).filter(source -> !PublishingBeans.isAlwaysCopied(type))
+      supertype(type, SOURCE)
           .map(source -> new LazyResult(source, ReactiveCalls.method(source,
               source.getName().equals(UNI) ? "subscribeAsCompletionStage" : "subscribe"),
               supertype(type, SINGLE).isEmpty())));

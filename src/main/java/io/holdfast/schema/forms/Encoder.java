@@ -24,7 +24,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Gives what the declared type shows of a value, as {@link UntaggedJson} or with its tags. */
@@ -43,14 +42,11 @@ public final class Encoder extends Walk {
     RESULT
   }
 
-  /**
-   * What becomes of the fields of a result that its type does not declare.
-   *
-   * @param areShown never applies to a pickle, of which only its class knows what is secret
-   * @param dropped gets the declared record and the name of each such field that is left out
-   */
-  public record Undeclared(boolean areShown, BiConsumer<Fields, Value> dropped) {
-    public static final Undeclared HIDDEN = new Undeclared(false, (fields, name) -> { });
+  /** Hears of each field that a result loses because its type does not declare it. */
+  public interface Undeclared {
+    Undeclared HIDDEN = (fields, name) -> { };
+
+    void dropped(Fields declared, Value name);
   }
 
   /** The nearest model of pydantic around a part. */
@@ -167,10 +163,9 @@ public final class Encoder extends Walk {
       return false;
     } else if (members.stream().anyMatch(each -> each.fields().findEver(name) != null)) {
       return true; // its class hides it
-    } else if (!undeclared.areShown) {
-      undeclared.dropped.accept(members.get(0).fields(), name);
     }
-    return !undeclared.areShown;
+    undeclared.dropped(members.get(0).fields(), name);
+    return true;
   }
 
   private boolean shows(Fields fields, Value name, DictValue record) {
@@ -263,7 +258,7 @@ public final class Encoder extends Walk {
     for (Value name : attributes.entries().keySet()) {
       if (!shown.containsKey(name) && fields.findEver(name) == null && !fields.computes(name)
           && !ValueParts.text(name).startsWith("_")) {
-        undeclared.dropped.accept(fields, name);
+        undeclared.dropped(fields, name);
       }
     }
     return new DictValue(shown);

@@ -233,11 +233,11 @@ class LazyResultsTest extends WithHost {
   }
 
   @Test
-  void anyOtherCallerGetsItsItemsAndTheLogNamesTheSetting() {
+  void anyOtherCallerGetsItsItemsAndTheLogSaysHowToSendTheGetters() {
     try (LogLines log = new LogLines("io.holdfast.model.binding.PublishingBeans")) {
       assertThat(call(share(new Exchange()), "closed")).isEqualTo(List.of(1L));
       call(share(new CountingTill()), "flux");
-      assertThat(log.messages()).singleElement().asString().contains("Ticker", "0.7-beans");
+      assertThat(log.messages()).singleElement().asString().contains("Ticker", "return a record");
     }
   }
 

@@ -10,7 +10,6 @@ import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ClassFields.OneField;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.OneWarning;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.checks.CollectionRules;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.checks.ObjectContents;
@@ -51,7 +50,7 @@ public final class CopyWatch {
       if (isContainer()) {
         unsent = besideItems(type);
         warnOfIgnoredAnnotation();
-      } else if (pending != null && !(RecordForm.prefersGetters() && PendingWork.isPublisher(type))) {
+      } else if (pending != null) {
         warn("does", pending);
       } else if (BeanReading.mayBeData(declared)) {
         inspect(declared);
@@ -113,7 +112,7 @@ public final class CopyWatch {
 
   private void inspect(Class<?> declared) {
     JavaType read = BeanConversion.MAPPER.constructType(declared);
-    boolean isDataObject = DataObjectConversion.isOne(declared) && !new DataObjectConversion(read).isSentAsBean();
+    boolean isDataObject = DataObjectConversion.isOne(declared);
     if (type != declared && !BeanReading.choosesItsClass(read)) {
       List<OneField> added = ClassFields.of(type).stream()
           .filter(field -> !field.isMarked() && !field.field().getDeclaringClass().isAssignableFrom(declared)).toList();

@@ -119,11 +119,6 @@ public final class DataObjectConversion implements Conversion {
     return asBean().writer != null;
   }
 
-  /** Returns true if the setting of this process leaves the JSON out. */
-  boolean isSentAsBean() {
-    return RecordForm.prefersGetters() && asBean().reader != null;
-  }
-
   public boolean needsJson() {
     return !asBean().isWhole;
   }

@@ -3,15 +3,11 @@ package io.holdfast.model.binding.beans;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.OneWarning;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.system.PerClass;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Recognises the publishers that are data, too: a user's class with getters. Up to version 0.7 a result of such a class
- * was copied, and since 0.8 it is subscribed to.
- */
+/** Recognises the publishers that are data, too: a user's class with getters. */
 @ApiStatus.Internal
 public final class PublishingBeans {
   /** The getters of these classes show how they work, and never their data. */
@@ -36,18 +32,13 @@ public final class PublishingBeans {
     return IS_ONE.get(type);
   }
 
-  /** Returns true if the setting of this process says to copy such results for every caller. */
-  public static boolean isAlwaysCopied(Class<?> type) {
-    return RecordForm.prefersGetters() && isOne(type);
-  }
-
   /** Its author may mean the getters, and then the publisher may never complete. */
   public static void warnOfSubscription(Class<?> type) {
     if (isOne(type)) {
       OneWarning.log(PublishingBeans.class, type.getName() + " has getters and is a publisher. A call that returns it "
           + "waits until it completes, unless a Java caller declares that class as its result. To send the getters to "
-          + "every caller, as version 0.7 did, set HOLDFAST_VALUE_FORMS=0.7-beans. If you mean the items, declare the "
-          + "method's result as a Publisher.");
+          + "every caller, return a record of them. If you mean the items, declare the method's result as a "
+          + "Publisher.");
     }
   }
 }

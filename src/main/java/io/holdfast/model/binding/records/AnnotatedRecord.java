@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
+import io.holdfast.model.PlainForm;
 import io.holdfast.model.RecordShape;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ContainerUse;
@@ -53,6 +54,7 @@ public final class AnnotatedRecord implements Conversion {
   private final RecordShape plain;
   private final Conversion annotated;
   private final String name;
+  private final boolean isMarkedPlain;
   private final Set<Value> plainNames;
   private final Set<Value> onlyPlain;
   private final Set<Value> onlyAnnotated = new HashSet<>();
@@ -65,6 +67,7 @@ public final class AnnotatedRecord implements Conversion {
   public AnnotatedRecord(JavaType type, RecordShape plain) {
     this.plain = plain;
     name = type.getRawClass().getName();
+    isMarkedPlain = MarkedRecord.isMarked(type.getRawClass());
     ObjectMapper mapper = RecordMapper.of(type);
     annotated = BeanConversion.ofRecord(type, mapper);
     plainNames = plain.names().stream().map(Value::of).collect(Collectors.toSet());
@@ -72,9 +75,11 @@ public final class AnnotatedRecord implements Conversion {
     try {
       readAnnotations(type, mapper);
     } catch (IllegalArgumentException | IllegalStateException contradictory) {
-      refusal = String.valueOf(contradictory.getMessage());
+      refusal = contradictory.getMessage() + ". To store it without its annotations, mark it @PlainForm";
       entries.clear();
-      warn("The annotations of " + name + " are ignored, and a state that has it is refused: " + refusal);
+      if (!isMarkedPlain) {
+        warn("The annotations of " + name + " are ignored, and a state that has it is refused: " + refusal);
+      }
     }
   }
 
@@ -87,7 +92,8 @@ public final class AnnotatedRecord implements Conversion {
       AnnotatedMember member = property.getAccessor();
       Value key = Value.of(property.getName());
       if (member != null && !isOneValue) {
-        mayWarnOfForms |= member.hasAnnotation(JsonDeserialize.class) && !RecordForm.isSetExplicitly();
+        mayWarnOfForms |= member.hasAnnotation(JsonDeserialize.class)
+            && !type.getRawClass().isAnnotationPresent(PlainForm.class);
         swaps |= plainNames.contains(key) && !property.getName().equals(Names.snakeCase(property.getInternalName()));
         entries.add(key);
       }
@@ -127,9 +133,16 @@ public final class AnnotatedRecord implements Conversion {
     entries.addAll(onlyAnnotated);
   }
 
-  /** Returns why the annotations cannot be followed, or null. Version 0.4 refused such records, so all are plain. */
+  /** Returns why the annotations cannot be followed, or null. Such a record is always stored plain. */
   public String refusal() {
     return refusal;
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the annotations apply, and cannot be followed. */
+  public void requireUsable() {
+    if (refusal != null && !isMarkedPlain) {
+      throw new IllegalArgumentException(refusal);
+    }
   }
 
   /** Counts the annotated records that this thread has converted. No type shows those in an {@code Object}. */
@@ -162,7 +175,7 @@ public final class AnnotatedRecord implements Conversion {
     if (form == RecordForm.PLAIN || object == null) {
       return plain.toValue(object);
     } else if (ContainerUse.isConverting()) {
-      return ContainerUse.write(this, object, this::warnOfHiddenPart);
+      return ContainerUse.write(this, object);
     }
     Value value = annotated.toValue(object);
     if (form != RecordForm.WITH_HIDDEN) {
@@ -175,13 +188,6 @@ public final class AnnotatedRecord implements Conversion {
     }
     Value whole = RecordForm.PLAIN.attempt(() -> plain.toValue(object));
     return whole != null && !form.restores(this, value, whole) && form.restores(this, whole, whole) ? whole : value;
-  }
-
-  void warnOfHiddenPart(Object record) {
-    if (!RecordForm.isSetExplicitly() && hidden.stream().anyMatch(index -> plain.part(record, index) != null)) {
-      warn("An annotation hides a component of " + name + ", so it may not be stored. Version 0.3 stored it. Set "
-          + "HOLDFAST_VALUE_FORMS=0.3 to store it, or 0.4 to turn this warning off.");
-    }
   }
 
   static void warn(String text) {
@@ -241,7 +247,7 @@ public final class AnnotatedRecord implements Conversion {
     return parts.isEmpty() ? record : plain.with(record, parts);
   }
 
-  /** Reads as version 0.3 did, unless the value shows that it is in the annotated form. */
+  /** Reads the plain form, unless the value shows that it is in the annotated form. */
   private Object preferablyPlain(Value value) {
     boolean looksAnnotated = value instanceof DictValue dict && !dict.entries().keySet().containsAll(plainNames)
         && (has(dict, onlyAnnotated) || isFreeForm && !has(dict, onlyPlain)
@@ -281,7 +287,7 @@ public final class AnnotatedRecord implements Conversion {
         && RecordForm.PLAIN.restores(plain, dict, dict)) {
       mayWarnOfForms = false;
       warn("A value of " + name + " does not show whether its converters have written it, so it is read with them. If "
-          + "version 0.3 has stored such values, set HOLDFAST_VALUE_FORMS=0.3. Otherwise 0.4 turns this warning off.");
+          + "such values were stored without them, mark the record @PlainForm. Otherwise mark it @PlainForm(false).");
     }
   }
 

@@ -51,10 +51,9 @@ public final class StateConversion implements Conversion {
       return annotated;
     }
     Value best = inBestForm(state, annotated);
-    if (check != null && best != annotated && !RecordForm.isSetExplicitly()) {
+    if (check != null && best != annotated) {
       AnnotatedRecord.warn("The state " + state.getClass().getName() + " is stored with a part that its annotations "
-          + "leave out, and readers of the state see that part. If it must not be stored, keep it outside the state. "
-          + "Set HOLDFAST_VALUE_FORMS=0.4 to turn this warning off.");
+          + "leave out, and readers of the state see that part. If it must not be stored, keep it outside the state.");
     }
     return best;
   }

@@ -11,7 +11,6 @@ import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.checks.Rings;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -118,20 +117,15 @@ public final class StoredRecords {
     Supplier<Value> expected = () -> conversion.toValue(objects[at]);
     Value plain = RecordForm.PLAIN.attempt(expected);
     RecordForm form = RecordForm.current();
-    List<Value> others = new ArrayList<>();
-    for (RecordForm each : RecordForm.ofContainers()) {
-      Value other = each == RecordForm.PLAIN ? plain : each.attempt(expected);
-      if (!first.value(at).equals(other) && !others.contains(other) && form.restores(conversion, other, plain)) {
-        others.add(other);
-      }
-    }
+    List<Value> others = RecordForm.inStoredForms(expected).distinct()
+        .filter(other -> !first.value(at).equals(other) && form.restores(conversion, other, plain)).toList();
     boolean keepsAll = !others.isEmpty() && !form.restores(conversion, RecordForm.ANNOTATED.attempt(expected), plain);
     return others.stream().map(other -> expecting(operation, objects, other, keepsAll)).toList();
   }
 
   /** Returns true if a release would have stored the object as this value. */
   public static boolean isFormOf(Value stored, Supplier<Value> conversion) {
-    return RecordForm.ofContainers().stream().anyMatch(form -> stored.equals(form.attempt(conversion)));
+    return RecordForm.inStoredForms(conversion).anyMatch(stored::equals);
   }
 
   /** Keys and the members of sets are tuples, which have only one form. */

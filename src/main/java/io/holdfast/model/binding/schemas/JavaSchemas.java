@@ -13,7 +13,6 @@ import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.EnumConversion;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.JdkConversion;
-import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.binding.SealedConversion;
 import io.holdfast.model.binding.beans.BeanConversion;
@@ -321,10 +320,6 @@ public class JavaSchemas {
     for (StoredFields.StoredField field : fields.all()) {
       Value absent = fields.isBean() || unchecked > 0 && field.absent() == null ? null : defaultOf(field, owner);
       boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0 && absent == null;
-      if (ImpliedDefaults.isOne(absent) && RecordForm.isExact()) { // the conversion then reads null, or refuses
-        absent = null;
-        mayBeOmitted = !field.isParameter();
-      }
       List<Value> former = formerNames(field.formerly(), Names::snakeCase, used, owner);
       if (field.formerly() != null && fields.isOfJackson()) {
         Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);

@@ -20,6 +20,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
+import io.holdfast.model.RecordShape;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.JacksonMarks;
@@ -112,7 +113,8 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
         return type.isAbstract() ? null : byJackson(type, BeanConversion.MAPPER, Map.of());
       }
       StoredFields plain = plain(type);
-      if (((AnnotatedRecord) new Conversions(Conversions.TypeUse.ANY).record(type)).refusal() != null) {
+      if (new AnnotatedRecord(type, new RecordShape(type, new Conversions(Conversions.TypeUse.ANY)))
+          .refusal() != null) {
         return plain;
       }
       Map<Value, StoredField> components = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
   public <V> V entry(String name, long version, Value stored, Class<V> type) {
     Value read = read(running != null && running.readsAsStored(name) ? running.version() : version, stored, type,
         each -> each.entries().get(name));
-    return EntryModel.FORM.apply(() -> JavaValues.toJava(read, type));
+    return EntryModel.inForm(() -> JavaValues.toJava(read, type));
   }
 
   private static boolean asksForOldForm(Value stored, Type own, Type ofClass) {
