@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -275,6 +276,13 @@ class CopyCheckTest {
     assertThat(renamed.parts()).isEqualTo(DictValue.of("name", "b", "cvv", "123"));
     assertThatThrownBy(() -> form.requireStorable(form.write(() -> new Card("b", "456"), renamed)))
         .hasMessageContaining("Card.cvv");
+  }
+
+  @Test
+  void oneMemberOfACopyDoesNotStandForTwo() {
+    Set<int[]> original = new LinkedHashSet<>(List.of(new int[] {1}, new int[] {1}));
+    Set<int[]> copy = new LinkedHashSet<>(List.of(new int[] {1}, new int[] {2}));
+    assertThat(CopyCheck.between(original, copy).losses()).singleElement().asString().contains("come back changed");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.holdfast.model.fields;
 
+import io.holdfast.model.binding.checks.DeepComparison;
 import io.holdfast.model.fields.FieldLayout.Given;
 import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.fields.FieldLayout.Items;
@@ -9,7 +10,6 @@ import io.holdfast.model.fields.ObjectLayout.Slot;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,28 +21,30 @@ import java.util.SortedSet;
 import java.util.stream.IntStream;
 
 /** Compares a constant with its stored copy, by what a state would hold of them. It runs no code of the user. */
-final class SameData {
+final class SameData extends DeepComparison {
   /** Matching the items of two large sets in different orders would take too long. */
   private static final int MOST_STEPS = 1_000_000;
 
   private final FieldLayouts layouts;
-  private final Map<Object, Object> begun = new IdentityHashMap<>(); // a ring counts as the same when it closes
+  private final SameData whole; // this, unless this is a trial
   private int steps;
 
-  private SameData(FieldLayouts layouts) {
+  private SameData(SameData outer, FieldLayouts layouts) {
+    super(outer);
     this.layouts = layouts;
+    whole = outer == null ? this : outer.whole;
   }
 
   static boolean in(Object one, Object other, FieldLayouts layouts) {
     try {
-      return new SameData(layouts).same(one, other);
+      return new SameData(null, layouts).same(one, other);
     } catch (RuntimeException | StackOverflowError unfinishedOrTooDeep) {
       return false;
     }
   }
 
   private boolean same(Object one, Object other) {
-    if (one == other || one == null || other == null || ++steps > MOST_STEPS) {
+    if (one == other || one == null || other == null || ++whole.steps > MOST_STEPS) {
       return one == other;
     }
     FieldLayout layout = layouts.of(one.getClass());
@@ -50,14 +52,8 @@ final class SameData {
       return false;
     } else if (layout instanceof Scalar scalar) {
       return one.equals(other) || scalar.write().apply(one).equals(scalar.write().apply(other));
-    } else if (begun.put(one, other) == other) {
-      return true;
     }
-    boolean isSame = sameParts(one, other, layout);
-    if (!isSame) {
-      begun.remove(one);
-    }
-    return isSame;
+    return !isNew(one, other) || sameParts(one, other, layout);
   }
 
   private boolean sameParts(Object one, Object other, FieldLayout layout) {
@@ -92,22 +88,25 @@ final class SameData {
     boolean isMap = container instanceof Map;
     boolean isOrdered = !isMap && !(container instanceof Set) || container instanceof LinkedHashMap
         || container instanceof LinkedHashSet || container instanceof SortedMap || container instanceof SortedSet;
-    List<Object> left = new ArrayList<>();
-    others.forEachRemaining(item -> left.add(partsOf(item, isMap)));
-    int matched = 0;
-    while (ones.hasNext()) {
-      Object item = partsOf(ones.next(), isMap);
-      int end = isOrdered ? Math.min(matched + 1, left.size()) : left.size();
-      int place = IntStream.range(matched, end).filter(each -> same(item, left.get(each))).findFirst().orElse(-1);
-      if (place < 0) {
-        return false;
-      }
-      left.set(place, left.get(matched++));
-    }
-    return matched == left.size();
+    List<Object> was = partsOf(ones, isMap);
+    List<Object> is = partsOf(others, isMap);
+    return isOrdered ? pairInOrder(was, is, this::same)
+        : was.size() == is.size() && pairInAnyOrder(was.toArray(), is.toArray(), item -> null, this::tries) < 0;
   }
 
-  private static Object partsOf(Object item, boolean isEntry) {
-    return isEntry ? new Object[] {((Map.Entry<?, ?>) item).getKey(), ((Map.Entry<?, ?>) item).getValue()} : item;
+  private boolean tries(Object one, Object other) {
+    SameData trial = new SameData(this, layouts);
+    boolean isSame = trial.same(one, other);
+    if (isSame) {
+      accept(trial);
+    }
+    return isSame;
+  }
+
+  private static List<Object> partsOf(Iterator<?> items, boolean areEntries) {
+    List<Object> parts = new ArrayList<>();
+    items.forEachRemaining(item -> parts.add(
+        areEntries && item instanceof Map.Entry<?, ?> entry ? new Object[] {entry.getKey(), entry.getValue()} : item));
+    return parts;
   }
 }

@@ -13,9 +13,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +26,7 @@ import org.jetbrains.annotations.ApiStatus;
  * because {@code equals} is often missing, and ignores comparators. Messages name fields and classes, never data.
  */
 @ApiStatus.Internal
-public final class CopyCheck {
+public final class CopyCheck extends DeepComparison {
   public enum Kind {
     DATA,
     /** It comes back as the declared class, without what its own adds. */
@@ -46,19 +43,17 @@ public final class CopyCheck {
   public record Loss(Kind kind, String what, int fingerprint) {
   }
 
-  private static final Object NO_MATCH = new Object();
-
-  private final CopyCheck outer; // null unless this is a trial, whose findings may be dropped
+  private final CopyCheck whole; // this, unless this is a trial
   private final boolean callsReaders; // to recognise caches. Outside a state, such a method may have any effect
   private final ResultLimit limit = ResultLimit.current();
   private Set<Loss> found = Set.of();
-  private Map<Object, Object> compared; // null until it is needed. Fields that are not written may form cycles
   private boolean widens;
   private String split;
   private boolean hasSkipped; // an object that it cannot compare, and takes for no data
 
   private CopyCheck(CopyCheck outer, boolean callsReaders) {
-    this.outer = outer;
+    super(outer);
+    whole = outer == null ? this : outer.whole;
     this.callsReaders = callsReaders;
   }
 
@@ -86,12 +81,6 @@ public final class CopyCheck {
   /** Returns true if all data was compared and is in the copy. A collection may still behave differently. */
   public boolean provesAllData() {
     return !hasSkipped && found.stream().allMatch(loss -> loss.kind() == Kind.RULE);
-  }
-
-  private void noteSkipped() {
-    for (CopyCheck each = this; each != null; each = each.outer) {
-      each.hasSkipped = true;
-    }
   }
 
   /** Returns true if a number came back with its value but of another class, as an Integer does in an Object. */
@@ -166,7 +155,7 @@ public final class CopyCheck {
       if (!was.equals(is) && ObjectContents.hasEquals(type)) { // a lock or a formatter has none, and is no data
         differs(was, where);
       } else if (type != Object.class && !was.equals(is)) {
-        noteSkipped();
+        whole.hasSkipped = true;
       }
     } else {
       noteIfSplit(was, is, where);
@@ -177,7 +166,7 @@ public final class CopyCheck {
   }
 
   private void noteIfSplit(Object was, Object is, OneField where) {
-    Object earlier = split != null || compared == null ? null : compared.get(was);
+    Object earlier = split != null ? null : copyOf(was);
     if (earlier != null && earlier != is && ClassFields.of(was.getClass()).stream()
         .anyMatch(each -> !Modifier.isFinal(each.field().getModifiers()))) {
       split = (where == null ? "it" : where) + " holds a " + was.getClass().getName();
@@ -227,46 +216,36 @@ public final class CopyCheck {
   }
 
   private void compareInOrder(Collection<?> was, Collection<?> is, OneField where) {
-    if (was.size() != is.size()) {
+    boolean hasAll = pairInOrder(was, is, (one, other) -> {
+      compare(one, other, where);
+      return true;
+    });
+    if (!hasAll) {
       differs(was, where);
-      return;
-    }
-    Iterator<?> others = is.iterator();
-    for (Object item : was) {
-      compare(item, others.next(), where);
     }
   }
 
-  /** Of a set's members or a map's entries. A copy mostly has them in the same order. */
+  /** Of a set's members or a map's entries. */
   private void compareUnordered(Collection<?> was, Collection<?> is, boolean isMap, OneField where) {
     if (was.size() != is.size()) {
       add(Kind.DATA, where, "has keys or members that would come back as one. Use text, numbers or records", was);
       return;
     }
-    Map<Object, Object> byKey = null;
-    Iterator<?> others = is.iterator();
-    for (Object one : was) {
+    Object[] items = was.toArray();
+    int lone = pairInAnyOrder(items, is.toArray(), item -> keyOf(item, isMap), (one, other) -> {
       Object key = keyOf(one, isMap);
-      Object other = others.next();
       if (!Objects.equals(key, keyOf(other, isMap)) && !isSameKey(key, keyOf(other, isMap))) {
-        if (byKey == null) {
-          byKey = new HashMap<>();
-          for (Object each : is) {
-            byKey.put(keyOf(each, isMap), each);
-          }
-        }
-        other = byKey.containsKey(key) ? byKey.get(key) : is.stream().map(Object.class::cast)
-            .filter(each -> each != null && isSameKey(key, keyOf(each, isMap))).findFirst().orElse(NO_MATCH);
-        if (other == NO_MATCH) {
-          add(Kind.DATA, where, "has a key or member that would come back changed. Declare its exact class, and "
-              + "make that a record", key);
-          return;
-        }
+        return false;
       }
       compare(key, keyOf(other, isMap), where);
       if (isMap) {
         compare(((Map.Entry<?, ?>) one).getValue(), ((Map.Entry<?, ?>) other).getValue(), where);
       }
+      return true;
+    });
+    if (lone >= 0) {
+      add(Kind.DATA, where, "has a key or member that would come back changed. Declare its exact class, and make that "
+          + "a record", keyOf(items[lone], isMap));
     }
   }
 
@@ -290,7 +269,7 @@ public final class CopyCheck {
           compare(part, field.of(is), field);
         }
       } else if (part != field.of(is) && isTool(field, part, field.of(is))) {
-        noteSkipped();
+        whole.hasSkipped = true;
       } else if (!isSame(part, field.of(is)) && !(callsReaders && isCache(field, was, is))) {
         add(field.isMarked() ? Kind.MARKED : Kind.DATA, field, field.isMarked()
             ? "is transient or ignored, so its value would be lost. Leave it unset, or remove the mark"
@@ -349,8 +328,8 @@ public final class CopyCheck {
 
   private boolean isSame(Object was, Object is) {
     CopyCheck trial = trial(was, is);
-    if (trial.found.isEmpty() && trial.compared != null) {
-      trial.compared.forEach(this::isNew);
+    if (trial.found.isEmpty()) {
+      accept(trial);
     }
     widens |= trial.widens;
     return trial.found.isEmpty();
@@ -360,17 +339,5 @@ public final class CopyCheck {
     CopyCheck trial = new CopyCheck(this, callsReaders);
     trial.compare(was, is, null);
     return trial;
-  }
-
-  /** Returns true the first time that these two meet. */
-  private boolean isNew(Object was, Object is) {
-    for (CopyCheck each = this; each != null; each = each.outer) {
-      if (each.compared != null && each.compared.get(was) == is) {
-        return false;
-      }
-    }
-    compared = compared == null ? new IdentityHashMap<>() : compared;
-    compared.put(was, is);
-    return true;
   }
 }
