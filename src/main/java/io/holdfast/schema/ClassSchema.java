@@ -84,7 +84,7 @@ public final class ClassSchema {
     return document;
   }
 
-  /** Whether it was made of what a worker of version 0.4 says about its state, and so describes nothing exactly. */
+  /** Whether it describes at most a state, as that of a plain class, or of a worker that has sent no schema. */
   public boolean isOutline() {
     return document.get("operations") == null;
   }
@@ -151,7 +151,7 @@ public final class ClassSchema {
     return since.isEmpty() ? this : parse(new DictValue(parts));
   }
 
-  /** Has none if one is malformed, because a host of version 0.6 has taken such a class unchecked. */
+  /** Has none if one is malformed, as in a schema that version 0.6 has stored unchecked. */
   public UnchangedPaths unchanged() {
     try {
       unchanged = unchanged != null ? unchanged : UnchangedPaths.of(this);
@@ -170,7 +170,7 @@ public final class ClassSchema {
     return indexed;
   }
 
-  /** Empty if one is malformed, because a host of version 0.5 has taken such a class unchecked. */
+  /** Empty if one is malformed, as in a schema that version 0.5 has stored unchecked. */
   public List<IndexSchema> indexes() {
     try {
       indexes = indexes != null ? indexes : IndexSchema.allOf(this);

@@ -48,7 +48,7 @@ public final class ForeignValue implements Value {
   Value plain() {
     Value found = plain;
     if (found == null) {
-      found = language.equals(PythonData.PYTHON) ? PlainForm.of(this) : null;
+      found = language.equals(PythonData.PYTHON) ? PlainEquivalent.of(this) : null;
       plain = found == null ? this : found;
     }
     return found == this ? null : found;

@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The shared key of an entrance, and the two that it has while that key is changed. Each is kept as it was given,
- * because stock clients and those of version 0.1 use it with the white space around it. Immutable.
+ * because stock clients use it with the white space around it. Immutable.
  */
 @ApiStatus.Internal
 public final class SharedKeys {

@@ -198,8 +198,8 @@ public final class Encoder extends Walk {
   // ---------------------------------------------------------------- instances
 
   /**
-   * Takes an instance that no worker has written for HTTP: that of an earlier worker, or one that was kept for a Python
-   * caller. A pickle has every attribute, so what is in doubt is left out.
+   * Takes an instance that no worker has written for HTTP, such as one that was kept for a Python caller. A
+   * pickle has every attribute, so what is in doubt is left out.
    */
   private Value instance(ForeignValue foreign, Type type, Place at) {
     Value opened = !(foreign.parts() instanceof ListValue) ? null

@@ -11,7 +11,7 @@ import java.util.Set;
  * <p>An instance of a subclass is pickled as its class and the value that it derives from, {@code C('a')}. Members of
  * enumerations are pickled so whether they derive from one or not: of those only the standard library's are known.
  */
-final class PlainForm {
+final class PlainEquivalent {
   private static final Set<String> INT_ENUMS = Set.of("http.HTTPStatus", "signal.Signals", "signal.Handlers",
       "signal.Sigmasks", "socket.AddressFamily", "socket.SocketKind", "socket.MsgFlag", "socket.AddressInfo",
       "re.RegexFlag", "ssl.VerifyMode", "ssl.VerifyFlags", "ssl.Options", "ssl.TLSVersion", "uuid.SafeUUID");
@@ -19,7 +19,7 @@ final class PlainForm {
       "collections.UserString");
   private static final Set<String> SEQUENCES = Set.of("time.struct_time", "os.stat_result");
 
-  private PlainForm() {
+  private PlainEquivalent() {
   }
 
   /** Null when there is none. */
