@@ -59,7 +59,7 @@ class StateMendingTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      stage=LOST     | one of paying, paid, cancelled
+      stage=LOST     | one of PAYING, PAID, CANCELLED
       count=many     | 'count' takes a whole number
       count=null     | 'count' takes a whole number
       status=PAID    | it has count, items, note, placed_at, stage, total, town

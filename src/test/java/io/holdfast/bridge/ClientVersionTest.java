@@ -13,7 +13,6 @@ import io.holdfast.model.Arguments;
 import io.holdfast.wire.OldestRelease;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

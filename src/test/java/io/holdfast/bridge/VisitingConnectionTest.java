@@ -125,6 +125,9 @@ class VisitingConnectionTest {
 
   /** The probe that is not on the client's loop. */
   private static String distantProbe(RawClient client) {
+    for (String probe : List.of("0", "1")) { // a first call waits until the class is read
+      client.call(probe, new JsonObject().put("op", "echo").put("args", List.of("")));
+    }
     List<Boolean> direct = List.of(isDirect(client, "0"), isDirect(client, "1"));
     assertThat(direct).containsExactlyInAnyOrder(true, false);
     return direct.get(0) ? "1" : "0";

@@ -60,6 +60,10 @@ class ComingFromPageTest {
             bidders.add(bidder);
           }
 
+          public synchronized void unwatch(Bidder bidder) {
+            bidders.remove(bidder);
+          }
+
           public synchronized void bid(long price) throws RemoteException {
             for (Bidder bidder : bidders) {
               bidder.outbid(price);

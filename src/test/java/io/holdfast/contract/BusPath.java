@@ -18,10 +18,13 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** Calls as plain JSON messages on the event bus: what a verticle without any Holdfast class would send. */
 final class BusPath implements CallPath {
   static final long LONGEST_MS = 60_000;
+  /** A failure on the event bus has only a code and a message. */
+  private static final Pattern CAME_LATE = Pattern.compile("^this reference means an earlier |' is gone; ask for ");
 
   /** A way to the event bus. */
   interface Bus {
@@ -114,7 +117,9 @@ final class BusPath implements CallPath {
     }
     ErrorCode code = ErrorCode.ofNumber(reply.failureCode());
     String message = reply.getMessage().substring(code.label().length() + 2);
-    if (code != ErrorCode.FAILED) {
+    if (code == ErrorCode.OBJECT_GONE && CAME_LATE.matcher(message).find()) {
+      return HoldfastException.about(target.name(), true, HoldfastException.of(code, message));
+    } else if (code != ErrorCode.FAILED) {
       return HoldfastException.of(code, message);
     }
     int colon = message.indexOf(": ");

@@ -264,10 +264,19 @@ class SlowMethodsTest {
     assertThat(await(calls.count())).isEqualTo(MOST_CALLS);
   }
 
+  /** Its own code does not show that it blocks. */
+  public static class Mill {
+    private final Grinder grinder = new Grinder();
+
+    public int grind(int number, String load) {
+      return grinder.grind(number, load);
+    }
+  }
+
   @Test
   void aMethodThatIsMeasuredToBlockIsNamedWithTheLineToAdd() {
     try (LogLines log = new LogLines(SharedVerticle.class)) {
-      await(vertx.deployVerticle(SharedVerticle.ofPlain(name, new Grinder())));
+      await(vertx.deployVerticle(SharedVerticle.ofPlain(name, new Mill())));
       for (int i = 0; i < 150; i++) {
         await(objects.call(name, "grind", i, ""));
       }
