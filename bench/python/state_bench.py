@@ -38,7 +38,7 @@ class Row(NamedTuple):
     type: str
     method: str
     records: int = 0
-    wanted: Optional[float] = None  # times the rate of 0.4
+    wanted: Optional[float] = None  # times the rate of the build that --against names
     actors: int = ACTORS
 
 

@@ -1,4 +1,4 @@
-"""The actors of state_bench.py, which must also run with the Python package of earlier releases."""
+"""The actors of state_bench.py."""
 import dataclasses
 from typing import Any
 

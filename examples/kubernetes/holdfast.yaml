@@ -54,7 +54,6 @@ spec:
       app: holdfast
 ---
 # Hosts reach each other at the three ports of the cluster, clients at the bridge, and Prometheus at that of HTTP.
-# Hosts of version 0.2 listen at any ports: when you upgrade from it, apply this policy last.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

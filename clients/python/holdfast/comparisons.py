@@ -206,7 +206,7 @@ def comparison(kind: type, type: str, op: str, args: Args, opener: Opener) -> St
 
 @contextlib.contextmanager
 def _running_their_code() -> Iterator[None]:
-    """Earlier versions ran none of it, so it must not fail the call."""
+    """The call itself has succeeded, so an error in the code of the user must not fail it."""
     try:
         yield
     except _CannotKnow:

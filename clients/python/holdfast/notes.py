@@ -1,7 +1,7 @@
 """The note by which the stored data of a pydantic model remembers its unset fields.
 
 It is one more key: {"days": 7, "holdfast.unset:days,text": None}. A field that it names and the data lacks is None.
-Version 0.5 drops an unknown field whose value is None, and so reads such data. Java's `UnsetNotes` knows it, too."""
+Java's `UnsetNotes` knows it, too."""
 import marshal
 from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple
 

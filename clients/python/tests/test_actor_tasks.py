@@ -106,7 +106,7 @@ class HostedTasksTest(BuyerCase):
         self.assertEqual(["cancel: 1", "cancel: 2", "cancel: negative"], sorted(self.hear(3)))
 
     def test_internal_methods_and_tasks_outlast_the_offer_of_an_earlier_version(self) -> None:
-        pool, earlier = self.m.find("workers"), "a worker of version 0.3"
+        pool, earlier = self.m.find("workers"), "a worker of an earlier class"
         pool.attach(earlier, "earlier")
         pool.offer_actor("buyer", earlier, {"doc": "", "methods": {"got": {"doc": "", "reads": False}}})
         pool.leave(earlier)

@@ -4,8 +4,6 @@ import enum
 import ipaddress
 import subprocess
 import sys
-import threading
-import typing
 import unittest
 import uuid
 from collections import Counter, OrderedDict, defaultdict, deque, namedtuple

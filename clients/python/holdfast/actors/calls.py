@@ -154,8 +154,8 @@ class Method:
         return Any if self._is_wrapped else (self._by_position[position:] or [self._more])[0]
 
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool, is_stored: bool = False) -> Arguments:
-        """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
-        where they can, and `received` does not depend on the names of their classes."""
+        """The arguments as they travel. They stay instances where they can, and `received` does not depend on the
+        names of their classes."""
         if not self._converts:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))

@@ -151,7 +151,7 @@ def converts(hint: Any) -> bool:
 
 @cached
 def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
-    """Version 0.3 took any plain data for most annotations, so there it stays if it does not fit.
+    """Version 0.3 stored any plain data under most annotations, so there it stays if it does not fit.
 
     @return the annotations that its items had then; None if the data must fit"""
     inner, origin = tuple(each for each in typing.get_args(hint) if each is not Ellipsis), typing.get_origin(hint)

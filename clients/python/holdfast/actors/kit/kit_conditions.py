@@ -123,9 +123,6 @@ def _parsed(given: Any) -> Tuple[Any, str, List[Any]]:
     """The path, the operator and the values."""
     if isinstance(given, str):
         written, among = _WRITTEN.fullmatch(given), _WRITTEN_IN.fullmatch(given)
-        if among and re.search("[=<>]", given):
-            raise BadArguments("a value after 'in' has one of = < >; put it in double quotes, and write those signs "
-                               r"as \u003d, \u003c and \u003e")
         if among:
             return among[1].strip(), "=", [each.strip() for each in _CHOICE.findall(among[2])]
         if written:

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A host with its Java client in one JVM, which calls carts one after the other. It also runs on version 0.4. */
+/** A host with its Java client in one JVM, which calls carts one after the other. */
 public final class CartKeeper implements Keeper {
   private static final int FILLED_AT_ONCE = 8;
 

@@ -4,7 +4,7 @@ import io.holdfast.actor.Actor;
 import io.vertx.core.Future;
 import java.time.Duration;
 
-/** The actor that is measured. Its casts select the methods that version 0.4 has, too. */
+/** The actor that is measured. */
 public final class TallyActor extends Actor<TallyActor.State> implements Tally {
   private static final Duration AFTER_THE_RUN = Duration.ofHours(1);
 

@@ -30,7 +30,7 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
    * meaning.
    */
   public static final String OWN = PassedRights.OWN;
-  /** What version 0.1 called some operations. Files of users that were written for it still allow them. */
+  /** Files of users that version 0.1 has stored have these names of operations. */
   private static final Map<String, String> FORMER_NAMES = Map.of("await", "wait", "signal", "notify", "signal_all",
       "notify_all");
   /** The greatest number of patterns, of types and of operations of one permission. */

@@ -22,7 +22,7 @@ public record Caller(String session, String holder, long callId, long floor, lon
 
   /**
    * Ends the id of a session whose client opens no instances of Python classes. It is in the id because only that goes
-   * with a call to every host. Hosts of 0.3 leave it out, and their clients get what they always got.
+   * with a call to every host.
    */
   @ApiStatus.Internal
   public static final String DATA_ONLY = "-d";

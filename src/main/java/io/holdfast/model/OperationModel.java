@@ -493,7 +493,7 @@ public final class OperationModel {
     int count = objects.length;
     while (count > 0 && objects[count - 1] instanceof Optional<?> last && last.isEmpty()
         && models.get(count - 1).absent() == Value.none()) {
-      count--; // so a host of an earlier version, which lacks the parameter, takes the call
+      count--; // so a host whose class lacks the parameter takes the call
     }
     Value[] values = new Value[count];
     for (int i = 0; i < values.length; i++) {

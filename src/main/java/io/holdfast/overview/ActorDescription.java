@@ -10,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
  * What callers need to know about the class that runs a type of actors. Hosts send it to each other.
  *
  * @param operations those that clients can call
- * @param schema the schema of the class; None for a worker of version 0.4, which has none
+ * @param schema the schema of the class; None if a worker has sent none, or one that is too large
  */
 @ApiStatus.Internal
 public record ActorDescription(String type, String doc, List<OperationDescription> operations, Value schema) {

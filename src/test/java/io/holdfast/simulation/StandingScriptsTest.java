@@ -143,7 +143,7 @@ class StandingScriptsTest {
           }));
       assertThat(open.apply(PassedRights.of(Map.of("room", Set.of("say"))))).isEqualTo("opened");
       assertThat(open.apply(PassedRights.of(Map.of("room", Set.of("size"))))).contains("may not pass 'room'");
-      assertThat(open.apply(PassedRights.UNCHECKED)).contains("upgrade all hosts");
+      assertThat(open.apply(PassedRights.NONE)).contains("may not pass 'room'");
     });
   }
 

@@ -28,7 +28,7 @@ public interface ActorClass {
 
   Warnings warnings();
 
-  /** Empty for workers of version 0.3. */
+  /** Empty for a plain class, and for a worker that describes neither its class nor its state. */
   Optional<ClassSchema> schema();
 
   /** Describes its states for searches and edits. Then {@link ActorCode#convert} refuses one that does not fit. */

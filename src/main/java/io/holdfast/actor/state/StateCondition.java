@@ -157,10 +157,6 @@ public final class StateCondition {
     Matcher written = WRITTEN.matcher(text);
     Matcher in = WRITTEN_IN.matcher(text);
     if (in.matches()) {
-      if (text.matches("(?s).*[=<>].*")) { // a leader of version 0.6 would take all before it for a map's key
-        throw new BadArguments("a value after 'in' has one of = < >; put it in double quotes, and write those signs "
-            + "as \\u003d, \\u003c and \\u003e");
-      }
       return among(Value.of(in.group(1).strip()),
           CHOICE.matcher(in.group(2)).results().map(each -> Value.of(each.group().strip())).toList(), true, view);
     } else if (Weight.of(given, LARGEST + 1) > LARGEST) {

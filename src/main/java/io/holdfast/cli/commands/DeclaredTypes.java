@@ -19,8 +19,8 @@ final class DeclaredTypes {
   }
 
   /**
-   * Gives the schema of the running class, or else of the latest one. It gives null if the host has none, has version
-   * 0.4, or does not show it to this user. Then the class alone checks what it gets.
+   * Gives the schema of the running class, or else of the latest one. It gives null if the host has none, or does not
+   * show it to this user. Then the class alone checks what it gets.
    *
    * @param version of the state; 0 for any
    */

@@ -103,7 +103,7 @@ final class LinkMessage {
   /** Of a call: {@link Call#author}. */
   Author author;
   /** Of a call: {@link Call#rights}. */
-  PassedRights rights = PassedRights.UNCHECKED;
+  PassedRights rights = PassedRights.NONE;
 
   private LinkMessage() {
   }

@@ -65,7 +65,7 @@ public final class ObjectSummaries {
         .map(all -> all.stream().map(SHAPE::toValue).toList()));
   }
 
-  /** In the order of the names. Leaves out those that no host has, and the objects of hosts before version 0.9. */
+  /** In the order of the names. Leaves out those that no host has. */
   public Future<List<ObjectSummary>> of(List<String> names) {
     List<Future<List<ObjectSummary>>> parts = new ArrayList<>(List.of(here(names)));
     directory.otherHosts().forEach(node -> parts.add(directory.ask(node, new Summarize(names))

@@ -48,7 +48,7 @@ final class Arrivals {
    * The sender will not run these objects again, unless the answer is false. Without any, it withdraws the shipment.
    *
    * @param token the highest fencing token that the sender has issued
-   * @param cause why they move, as in "which was stopped"; null before version 0.9
+   * @param cause why they move, as in "which was stopped"; null if there are none
    */
   @Message.Topic("move.commit")
   record RunShipment(long shipment, List<ShippedObject> objects, long token, String cause)
@@ -120,7 +120,7 @@ final class Arrivals {
     Future.join(said.objects.stream().map(each -> begin(delivery.restored.get(each.name), each, adopted)).toList())
         .onComplete(all -> running.complete());
     LocalObject.Arrival arrival = new LocalObject.Arrival(clock.nowMs(), "from " + routes.addressOf(from) + ", "
-        + (said.cause == null ? "which handed it over" : said.cause));
+        + said.cause);
     adopted.forEach(entry -> entry.arrival = arrival);
     delivery.restored.clear();
     delivery.begun = clock.here(announced).transform(told -> {

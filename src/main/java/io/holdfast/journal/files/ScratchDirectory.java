@@ -184,7 +184,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     }
   }
 
-  /** The directory of the checkpoint. It is not within this one, which earlier versions could not empty then. */
+  /** The directory of the checkpoint. It is not within this one, which each start empties. */
   public Path checkpoint() {
     return directory.resolveSibling(CHECKPOINT);
   }

@@ -27,9 +27,6 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record PassedRights(Map<String, Set<String>> operations, String advice) {
   public static final PassedRights ALL = new PassedRights(null, "");
-  /** Of a call that an earlier version has forwarded. */
-  public static final PassedRights UNCHECKED = new PassedRights(Map.of(), "The call has come through a host that does "
-      + "not check references; upgrade all hosts to version 0.8 or later");
   public static final PassedRights NONE = of(Map.of());
   /** The operation that stands for all. */
   public static final String EVERY = "*";
@@ -43,13 +40,13 @@ public record PassedRights(Map<String, Set<String>> operations, String advice) {
 
   /** Reads what {@link #toValue} has written. */
   public static PassedRights read(Value written) {
-    return !(written instanceof DictValue all) ? written.truth() ? ALL : UNCHECKED
+    return !(written instanceof DictValue all) ? written.truth() ? ALL : NONE
         : of(all.entries().entrySet().stream().collect(Collectors.toMap(each -> ((StringValue) each.getKey()).value(),
             each -> Set.of(JavaValues.toJava(each.getValue(), String[].class)))));
   }
 
   public Value toValue() {
-    return this == ALL || this == UNCHECKED ? Value.of(this == ALL) : JavaValues.toValue(operations);
+    return this == ALL ? Value.of(true) : JavaValues.toValue(operations);
   }
 
   /** False if the arguments surely have no reference. Looks only at the top, so that it costs a call nothing. */

@@ -566,7 +566,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       throw new TooLarge("the workers offer " + MOST_ACTOR_TYPES + " types of actors, the limit; end some of them");
     }
     if (!internals.internal().isEmpty() || !internals.tasks().isEmpty() || worker.internals().containsKey(type)) {
-      commit(internals); // first, because it is refused while a host has version 0.3
+      commit(internals);
     }
     commit(new ActorOffered(worker.number(), type, described));
     if (traits.answersStopped()) {

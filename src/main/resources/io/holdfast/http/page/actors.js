@@ -32,9 +32,8 @@ function versionsOf(type, { version, downgraded, other_states: states, other_ent
 
 const indexOf = ({ paths, percent }) => `(${paths.join(', ')})${percent < 100 ? `, ${percent}% built` : ''}`;
 
-function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: refused, kept,
+function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, kept: failed,
   last_failure: failure, tasks, warnings = [], versions, indexes } }) {
-  const failed = kept || (failure ? refused : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
     <tbody>

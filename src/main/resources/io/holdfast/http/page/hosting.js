@@ -9,7 +9,7 @@ import { counted, duration, figure, number } from './words.js';
 const REFRESH_MS = 2000; // each request asks all hosts
 const MOST_OWNERS = 12;
 
-/** @returns {Map<string, import('./summaries.js').Summary>} empty at first, and without the objects of old hosts */
+/** @returns {Map<string, import('./summaries.js').Summary>} empty at first */
 export function useSummaries(names, time) {
   const latest = useRef(new Map());
   useAnswer(async () => {
@@ -55,7 +55,7 @@ function lastMove({ name, moved }, { losses }) {
   return loss ? `never; an earlier object of this name was lost with its node ${duration(loss.ago_ms)} ago` : 'never';
 }
 
-/** @param {{summary: ?object, about: ?object, overview: object, nameOf: function}} _ an old host has only `about` */
+/** @param {{summary: ?object, about: ?object, overview: object, nameOf: function}} _ either may be missing */
 export function Hosting({ summary, about, overview, nameOf }) {
   const isKey = summary?.kind === 'per_key' || summary?.kind === 'actor';
   const rows = summary ? [

@@ -250,8 +250,8 @@ public final class HiddenProperties {
       hasWarned = true;
       AnnotatedMember member = property.getMember();
       OneWarning.log(HiddenProperties.class, "An annotation on " + member.getDeclaringClass().getName() + "."
-          + member.getName() + " hides a part of its value, so that part is neither sent nor stored. Version 0.7 sent "
-          + "it. If you need it, remove the annotation.");
+          + member.getName() + " hides a part of its value, so that part is neither sent nor stored. If you need it, "
+          + "remove the annotation.");
     }
   }
 
