@@ -1,4 +1,4 @@
-"""Python actors of version 0.5, with the questions that play.py asks them."""
+"""Actors that return more than they declare, with the questions that play.py asks them."""
 import dataclasses
 import datetime
 import decimal
@@ -61,7 +61,7 @@ class Insured(Parcel):
     insurer: str = "Private Ltd"
 
 
-class Shop(holdfast.Actor, type="shop", strict=True):
+class Shop(holdfast.Actor, type="shop"):
     def invoice(self) -> Invoice:
         return Invoice()
 
@@ -119,7 +119,7 @@ def parts_of(number: int) -> dict[str, Any]:
             "earlier": [contact] * 3, "by_name": {"home": contact}, "either": contact}
 
 
-class Customer(holdfast.Actor, type="customer", strict=True):
+class Customer(holdfast.Actor, type="customer"):
     contact: Optional[Contact] = None
     discount: Optional[Discount] = None
     address: Optional[Address] = None
@@ -173,5 +173,5 @@ def echo_of(name: str, hint: Any) -> Any:
     return echo
 
 
-class Forms(holdfast.Actor, type="forms", strict=True):
+class Forms(holdfast.Actor, type="forms"):
     locals().update({"echo_" + name: echo_of(name, hint) for name, (hint, _) in FORMS.items()})

@@ -1,7 +1,6 @@
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.Strict;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import java.util.Arrays;
@@ -35,7 +34,6 @@ public interface Till {
 
   record State(int count) { }
 
-  @Strict
   class Code extends Actor<State> implements Till {
     @Override
     protected State initial() {
