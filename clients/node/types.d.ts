@@ -2027,12 +2027,12 @@ export interface Host {
   overview(): Promise<{ time: number; node: string; rates: { calls: number; failures: number; waiting: number };
       stuck: ({ reason: 'deadlock' | 'perhaps_deadlock' | 'silent_holder' | 'no_taker' | 'full' | 'dead_letters' |
       'missing_party' | 'refuses_writes'; objects: string[]; clients: string[]; text: string; since_ms: number; waits:
-      number; kind: string })[]; held: ({ name: string; type: string; state: 'stuck' | 'busy' | 'held' | 'calm'; who: {
-      holders: ({ client: string; name: string; holder: string; kind: string; shares: number; held_ms: number;
-      lease_left_ms: number | null; token: number | null; silent_ms: number | null })[]; held: number; waiting: ({
-      place: number; client: string; name: string; holder: string; operation: string; blocked: boolean; waited_ms:
-      number; left_ms: number | null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string; type:
-      string; state: 'stuck' | 'busy' | 'held' | 'calm'; items: number; leased: number; dead: number; max: number;
+      number; kind: string; lost?: string[] | null })[]; held: ({ name: string; type: string; state: 'stuck' | 'busy' |
+      'held' | 'calm'; who: { holders: ({ client: string; name: string; holder: string; kind: string; shares: number;
+      held_ms: number; lease_left_ms: number | null; token: number | null; silent_ms: number | null })[]; held: number;
+      waiting: ({ place: number; client: string; name: string; holder: string; operation: string; blocked: boolean;
+      waited_ms: number; left_ms: number | null })[]; waits: number }; past: number[][] })[]; queues: ({ name: string;
+      type: string; state: 'stuck' | 'busy' | 'held' | 'calm'; items: number; leased: number; dead: number; max: number;
       takers: number; putters: number; in_per_min: number; out_per_min: number; depths: number[]; paused: boolean })[];
       clients: ({ client: string; name: string; language: string; address: string; user: string; node: string; one_task:
       boolean; connected_ms: number; silent_ms: number; holds: number; waits: number; calls: number; worker?: { name:

@@ -28,20 +28,17 @@ _COMPLAINTS = {
 
 
 class PreflightReport(NamedTuple):
-    """`problems` counts what is certainly wrong, and `warnings` what may be meant. str() gives the `lines`."""
+    """`problems` counts what is certainly wrong, and `warnings` what may be meant. `cautions` counts what a right class
+    often has, too. str() gives the `lines`."""
 
     problems: int
     warnings: int
     lines: List[str]
+    cautions: int = 0
 
     def is_clean(self) -> bool:
         """Whether there is neither a problem nor a warning."""
         return not self.problems and not self.warnings
-
-    @property
-    def cautions(self) -> int:
-        """Counts the findings that a right class often has, too. They do not affect `is_clean()`."""
-        return sum(bool(re.match(r"\S+: caution: ", line)) for line in self.lines)
 
     def __str__(self) -> str:
         return "\n".join(self.lines)
@@ -167,7 +164,8 @@ def report_of(lines: List[Tuple[int, str]]) -> PreflightReport:
                             " and " + _counted(counts[WARNING], "warning") if counts[WARNING] else "")
     last += " Check %s." % _counted(counts[CAUTION], "caution") if counts[CAUTION] else ""
     return PreflightReport(counts[LOSS], counts[WARNING], [
-        *("".join(each if each.isprintable() else " " for each in line) for _, line in lines), last])
+        *("".join(each if each.isprintable() else " " for each in line) for _, line in lines), last],
+        counts[CAUTION])
 
 
 def _finding(place: str, verb: str, examples: List[str], reason: str) -> str:

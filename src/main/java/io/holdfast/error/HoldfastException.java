@@ -27,6 +27,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
   private String about;
   private boolean late;
   private boolean expired;
+  private List<String> behind = List.of();
 
   HoldfastException(ErrorCode code, String message) {
     super(message, null, false, true);
@@ -55,7 +56,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
   /** This error, which is no {@link Failed}, with another message. */
   @ApiStatus.Internal
   public HoldfastException reworded(String message) {
-    return expired(expired, about(about, late, of(code, message)));
+    return behind(behind, expired(expired, about(about, late, of(code, message))));
   }
 
   /** Gives a new error its {@link #about()} and {@link #late()}. */
@@ -91,6 +92,20 @@ public abstract sealed class HoldfastException extends RuntimeException {
   @ApiStatus.Internal
   public boolean expired() {
     return expired;
+  }
+
+  /** Gives a new error its {@link #behind()}. */
+  @ApiStatus.Internal
+  public static <E extends HoldfastException> E behind(List<String> objects, E made) {
+    HoldfastException error = made;
+    error.behind = List.copyOf(objects);
+    return made;
+  }
+
+  /** If an actor's outbox is full: the object that it waits for, the one that this waits for, and so on. */
+  @ApiStatus.Internal
+  public List<String> behind() {
+    return behind;
   }
 
   private void recordStack() {

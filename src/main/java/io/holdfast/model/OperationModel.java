@@ -433,15 +433,20 @@ public final class OperationModel {
   /** @throws Failed if a caller in Java would get something else than this result */
   public void checkResultArrives(Object object) {
     try {
-      if (triesResult) {
-        Value value = RecordForm.checked(() -> resultValue(object));
-        requireNoLoss(RoundTrip.lossOnArrival(object, value, result));
-      }
+      tryResult(object);
     } catch (ResultLimit.Oversized e) {
       throw e.afterUndoOf(name);
     } catch (RuntimeException | StackOverflowError e) {
       throw new Failed("TypeError", name + " gave a result that cannot be sent: " + e.getMessage()
           + ". The operation had no effect");
+    }
+  }
+
+  /** As {@link #checkResultArrives}, for a method whose effects stay. The exception says only what is wrong. */
+  public void tryResult(Object object) {
+    if (triesResult) {
+      Value value = RecordForm.checked(() -> resultValue(object));
+      requireNoLoss(RoundTrip.lossOnArrival(object, value, result));
     }
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.overview.Overview.Stuck;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -79,7 +80,7 @@ public enum Finding {
 
   /** A finding of this kind, with its usual reason. The parameters are those of {@link Stuck}. */
   public Stuck with(List<String> objects, List<String> clients, String text, long sinceMs, int waits) {
-    return new Stuck(reasons.get(0), objects, clients, text, sinceMs, waits, key());
+    return new Stuck(reasons.get(0), objects, clients, text, sinceMs, waits, key(), Optional.empty());
   }
 
   /** Such as {@code no taker}. A terminal shows it in capitals. */

@@ -4,6 +4,7 @@ import io.holdfast.overview.Overview.Stuck;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,6 @@ public record LostNode(String address, long agoMs, List<String> objects, int tot
   /** The {@link Loss#what} of each of its objects. */
   public static final String WHAT = "objects with their node";
   public static final int MOST_NAMED = 20;
-  private static final String LOST = " Lost with its memory: ";
   /** The hosts notice the same loss at slightly different times. */
   private static final long SAME_LOSS_MS = 60_000;
 
@@ -41,13 +41,17 @@ public record LostNode(String address, long agoMs, List<String> objects, int tot
     return reports.collect(Collectors.groupingBy(LostNode::address, TreeMap::new, Collectors.toList())).values()
         .stream().flatMap(all -> current(all).reduce(LostNode::plus).stream())
         .sorted(Comparator.comparingLong(LostNode::agoMs).reversed())
-        .map(node -> Finding.NODE_LEFT.with(List.of(), List.of(), node.text(), node.agoMs, 0));
+        .map(LostNode::finding);
+  }
+
+  private Stuck finding() {
+    Stuck usual = Finding.NODE_LEFT.with(List.of(), List.of(), text(), agoMs, 0);
+    return new Stuck(usual.reason(), List.of(), List.of(), usual.text(), agoMs, 0, usual.kind(), Optional.of(objects));
   }
 
   /** Whether the finding is that of the node with which the object was lost. {@code losses.js} decides alike. */
   public static boolean tells(Stuck stuck, Loss loss) {
-    return loss.what().equals(WHAT) && Finding.of(stuck) == Finding.NODE_LEFT
-        && stuck.text().contains(LOST) && loss.latest().contains(" " + stuck.text().split(" ")[1] + " ");
+    return loss.what().equals(WHAT) && stuck.lost().orElse(List.of()).contains(loss.object());
   }
 
   private static Stream<LostNode> current(Collection<LostNode> ofOneNode) {
@@ -64,7 +68,7 @@ public record LostNode(String address, long agoMs, List<String> objects, int tot
   }
 
   private String text() {
-    String lost = total == 0 ? "" : LOST + String.join(", ", objects)
+    String lost = total == 0 ? "" : " Lost with its memory: " + String.join(", ", objects)
         + (total > objects.size() ? " and " + (total - objects.size()) + " more" : "") + ". " + advice();
     String ofVoter = switch (vote) {
       case NOT_MISSED -> "";

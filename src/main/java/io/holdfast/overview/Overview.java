@@ -105,9 +105,10 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * @param waits how many calls wait because of it
    * @param kind its label in lower case with underscores, such as {@code node_left}. Several kinds share a reason, and
    *     a later host may have further kinds
+   * @param lost the objects that the text names as lost with a node
    */
   public record Stuck(Reason reason, List<String> objects, List<String> clients, String text, long sinceMs, int waits,
-      String kind) {
+      String kind, @AbsentIfEmpty Optional<List<String>> lost) {
 
     /** A host that tells no kind means the one that is named after the reason. */
     public Stuck {

@@ -25,7 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  * </pre>
  *
  * An exception of a worker's code may also have {@code instance}, itself. An exception of Java code may have {@code
- * superclasses}, their names. Any other error may have {@code about}, {@code late} and {@code expired}.
+ * superclasses}, their names. Any other error may have {@code about}, {@code late}, {@code expired} and {@code behind}.
  */
 @ApiStatus.Internal
 public final class WireError {
@@ -45,6 +45,7 @@ public final class WireError {
   private static final byte[] ABOUT = Json.ascii(",\"about\":");
   private static final byte[] LATE = Json.ascii(",\"late\":true");
   private static final byte[] EXPIRED = Json.ascii(",\"expired\":true");
+  private static final byte[] BEHIND = Json.ascii(",\"behind\":");
   private static final byte[] END = Json.ascii("}}");
 
   private static final long HEAVIEST_INSTANCE = 1 << 20;
@@ -93,6 +94,9 @@ public final class WireError {
       if (failure.expired()) {
         out.raw(EXPIRED);
       }
+      if (!failure.behind().isEmpty()) {
+        out.raw(BEHIND).value(Value.list(failure.behind().stream().map(Value::of).toList()));
+      }
     }
     out.raw(END).end();
   }
@@ -122,9 +126,11 @@ public final class WireError {
       return new Failed(text(error, "type"), text(error, "message"), arguments, text(error, "stack"),
           error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")), error.get("attributes"));
     }
-    return HoldfastException.expired(Value.of(true).equals(error.get("expired")),
-        HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
-            Value.of(true).equals(error.get("late")), HoldfastException.of(code, text(error, "message"))));
+    HoldfastException read = HoldfastException.of(code, text(error, "message"));
+    HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
+        Value.of(true).equals(error.get("late")), read);
+    HoldfastException.expired(Value.of(true).equals(error.get("expired")), read);
+    return HoldfastException.behind(ErrorConversion.namesIn(error.get("behind")), read);
   }
 
   private static String text(DictValue dict, String key) {

@@ -324,14 +324,13 @@ public final class TaskClass extends TaskCode {
         return;
       }
       try {
-        method.checkResultArrives(done.result());
+        method.tryResult(done.result());
         if (run.wantsResult()) {
           method.checkResultIsReadable(done.result());
         }
         run.returned(method.resultValue(done.result()));
       } catch (RuntimeException | StackOverflowError e) {
-        run.threw(new Failed("TypeError", run + " has run, but its result cannot be stored: "
-            + String.valueOf(e.getMessage()).replace(". The operation had no effect", "")), false);
+        run.threw(new Failed("TypeError", run + " has run, but its result cannot be stored: " + e.getMessage()), false);
       }
     }
   }

@@ -52,7 +52,7 @@ final class Deferred extends Pending {
   String trouble(AttemptFailed latest) {
     String name = line.key.destination();
     if (!line.key.isOfTasks()) {
-      return ActorFact.shown(line.backlog.outboxes.messages.troubleAt(call().object()));
+      return line.backlog.outboxes.messages.troubleAt(call().object());
     } else if (line.backlog.outboxes.isPaused(line)) {
       return PausedTasks.REASON;
     }

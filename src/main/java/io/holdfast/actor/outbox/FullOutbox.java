@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -22,8 +21,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class FullOutbox {
-  private static final String BEGINNING = "Unavailable: the outbox of ";
-  private static final Pattern WAITS = Pattern.compile("waits for '([^']*)'");
   private static final int LONGEST_CHAIN = 16;
   /** How many outboxes the continuations of an actor may fill. This ends tasks that multiply for ever. */
   private static final int FOR_CONTINUATIONS = 10;
@@ -67,26 +64,25 @@ public final class FullOutbox {
       Predicate<Load> hasRoom) {
     String target = data.outbox().iterator().next().call().object();
     List<String> chain = new ArrayList<>(List.of(target));
-    String trouble = target.equals(actor) ? "" : relay.troubleAt(target);
-    if (trouble.startsWith(BEGINNING)) {
-      WAITS.matcher(trouble).results().limit(LONGEST_CHAIN).forEach(found -> chain.add(found.group(1)));
+    if (!target.equals(actor)) {
+      relay.behind(target).stream().limit(LONGEST_CHAIN).forEach(chain::add);
     }
     int back = chain.indexOf(actor);
+    List<String> behind = back < 0 ? chain : chain.subList(0, back + 1);
     String what = "the outbox of '" + actor + "' is full, at " + Effects.OUTBOX_LIMIT + ": its earliest message waits "
-        + "for '" + String.join("', which waits for '", back < 0 ? chain : chain.subList(0, back + 1)) + "'. ";
+        + "for '" + String.join("', which waits for '", behind) + "'. ";
     boolean isOwn = call instanceof Attempt attempt && attempt.senderName().equals(actor);
     boolean isInCycle = back == 0 && isOwn || back > 0 && call != null && call.sender() instanceof Sender.Outbox;
     return isInCycle && !hasRoom.test(stuck(actor, target, data, relay))
         ? new TooLarge(what + "So it would never have room, and the call had no effect. Keep the backlog in a queue, "
             + "and send fewer messages at a time")
-        : new Unavailable(what + "The call had no effect; try again later");
+        : HoldfastException.behind(behind, new Unavailable(what + "The call had no effect; try again later"));
   }
 
   /** The messages whose targets wait for this actor. All others may yet leave, and make room. */
   private static Load stuck(String actor, String inCycle, ActorData data, MessageRelay relay) {
-    String waitsForActor = "waits for '" + actor + "'";
     return data.outboxByTarget().entrySet().stream()
-        .filter(each -> each.getKey().equals(inCycle) || relay.troubleAt(each.getKey()).contains(waitsForActor))
+        .filter(each -> each.getKey().equals(inCycle) || relay.behind(each.getKey()).contains(actor))
         .map(Map.Entry::getValue).reduce(Load.NONE, Load::plus);
   }
 }

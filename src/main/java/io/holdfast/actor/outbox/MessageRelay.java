@@ -122,7 +122,7 @@ public final class MessageRelay {
 
     @Override
     String trouble(AttemptFailed latest) {
-      return lane.messages.peek() == this && lane.target.trouble != null ? ActorFact.shown(lane.target.trouble) : "";
+      return lane.messages.peek() == this && lane.target.trouble != null ? lane.target.trouble.shown() : "";
     }
 
     @Override
@@ -210,6 +210,14 @@ public final class MessageRelay {
     }
   }
 
+  /** Why a message has to be tried again. @param isFinal whether the target has refused it for good */
+  private record Trouble(HoldfastException why, boolean isFinal) {
+    String shown() {
+      return ActorFact.shown(isFinal ? "It has failed, and is kept as failed when its sender's class can run. " + why
+          : why);
+    }
+  }
+
   /** An object for which there are messages. */
   private static final class Target {
     private final String name;
@@ -219,8 +227,7 @@ public final class MessageRelay {
     private final Doors<Lane> doors = new Doors<>(BY_AGE);
     private boolean isPausing;
     private long pauses; // 0 if the latest round has delivered something
-    private String trouble; // why it has not
-    private boolean lacksCode; // whether that trouble is a wait for other code
+    private Trouble trouble; // why it has not
 
     Target(String name) {
       this.name = name;
@@ -249,7 +256,7 @@ public final class MessageRelay {
   private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<Long, Target> byHash = new HashMap<>();
-  private final Map<String, String> formerTroubles = new LinkedHashMap<>(); // of the targets that were deferred last
+  private final Map<String, Trouble> formerTroubles = new LinkedHashMap<>(); // of the targets that were deferred last
   private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // by other partitions
   private final List<Round> unsettled = new ArrayList<>();
   private boolean isSettlementPlanned;
@@ -501,9 +508,7 @@ public final class MessageRelay {
 
   private void pause(Target target, Attempt first) {
     HoldfastException why = first.failure(); // null if the target has taken it, and the sender could not store that
-    target.lacksCode = ActorDelays.lacksCode(why);
-    target.trouble = why == null || first.isWithdrawn ? null : !first.isFinal() ? why.toString()
-        : "It has failed, and is kept as failed when its sender's class can run. " + why;
+    target.trouble = why == null || first.isWithdrawn ? null : new Trouble(why, first.isFinal());
     if (!target.isPausing && outboxes.isOpen()) {
       target.isPausing = true;
       loop.after(BACKOFF.pauseMs(target.pauses++), () -> {
@@ -539,9 +544,18 @@ public final class MessageRelay {
 
   /** Why the latest message for this object has to be tried again; empty if none has. */
   String troubleAt(String object) {
+    return latestTrouble(object).map(Trouble::shown).orElse("");
+  }
+
+  /** What this object waits for, if its full outbox is that reason. */
+  List<String> behind(String object) {
+    return latestTrouble(object).map(trouble -> trouble.why.behind()).orElse(List.of());
+  }
+
+  private Optional<Trouble> latestTrouble(String object) {
     synchronized (outboxes) {
       Target target = targets.get(object);
-      return Objects.requireNonNullElse(target == null ? formerTroubles.get(object) : target.trouble, "");
+      return Optional.ofNullable(target == null ? formerTroubles.get(object) : target.trouble);
     }
   }
 
@@ -609,8 +623,8 @@ public final class MessageRelay {
         Target target = message.lane.target;
         shown.put(type, new Delay(new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.sender.name
             + "' waits for " + target.name + "." + message.fact.call().op()
-            + (target.trouble == null ? "" : ": " + ActorFact.shown(target.trouble))),
-            target.trouble != null && target.lacksCode));
+            + (target.trouble == null ? "" : ": " + target.trouble.shown())),
+            target.trouble != null && ActorDelays.lacksCode(target.trouble.why)));
       });
       return shown;
     }

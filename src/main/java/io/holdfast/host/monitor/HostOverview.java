@@ -196,7 +196,8 @@ public final class HostOverview {
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
             extension.findings(), extension.problemsOfDisk().map(text ->
-                new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0, Finding.DISK.key())),
+                new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0, Finding.DISK.key(),
+                    Optional.empty())),
             withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),
         extension.waits(), backups.get(), Optional.of(Stream.concat(lost.nodes().stream(),
             cluster().stream().flatMap(cluster -> cluster.lostVoters().stream())).toList()));

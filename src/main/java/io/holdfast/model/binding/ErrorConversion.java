@@ -49,9 +49,9 @@ public final class ErrorConversion {
     return Value.list(error.superclasses().stream().map(Value::of).toList());
   }
 
-  /** The reverse of {@link #superclassesOf}. Anything else, also null, has no names. */
-  public static List<String> namesIn(Value superclasses) {
-    return superclasses instanceof ListValue list ? list.items().stream().filter(StringValue.class::isInstance)
+  /** Reads a list of texts, such as {@link #superclassesOf}. Anything else, also null, has no names. */
+  public static List<String> namesIn(Value names) {
+    return names instanceof ListValue list ? list.items().stream().filter(StringValue.class::isInstance)
         .map(name -> ((StringValue) name).value()).toList() : List.of();
   }
 

@@ -51,7 +51,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, ke
       ${indexes?.length > 0 && html`<${Note} label="Indexes:" event=${{ text: indexes.map(indexOf).join('; ') }} />`}
       ${warnings.map(text => html`<${Note} key=${text} label="Warning:" event=${{ text }} />`)}
       ${tasks.map(use => html`<${Tasks} key=${use.name} use=${use} />`)}
-      ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">
+      ${(failed > 0 || isLate) && html`<tr class="remark"><td colspan="6">
         <a href=${failedAddress(`${type}/`)}>List, retry or discard them</a></td></tr>`}
     </tbody>`;
 }

@@ -2,15 +2,13 @@
 import { COLUMNS } from './labels.js';
 import { html } from './preact.js';
 import { ObjectName, objectAddress, plain } from './names.js';
-import { findingOf } from './reasons.js';
 import { duration, number } from './words.js';
 
 /** What a loss is of, if its object was in the memory of a node that has left. */
 export const WITH_NODE = 'objects with their node';
 
 /** Whether the finding is that of the node with which the object was lost, as in `LostNode.tells`. */
-const tells = (stuck, { what, latest }) => what === WITH_NODE && findingOf(stuck).kind === 'node_left'
-  && stuck.text.includes(' Lost with its memory: ') && latest.includes(` ${stuck.text.split(' ')[1]} `);
+const tells = ({ lost = [] }, { what, object }) => what === WITH_NODE && lost.includes(object);
 
 /** The objects of one node share a row, which is shown when the node's finding is over. */
 function rowsOf(losses, stuck) {
