@@ -91,7 +91,6 @@ class RoomTest(unittest.TestCase):
             _members: ClassVar[list[str]] = []
             guests: ClassVar[list[str]] = []
             visits: ClassVar[int] = 0
-            _count = 0
             _LIMITS = {"free": 1}
             _client: Any = None
             stats = Stats()
@@ -107,18 +106,34 @@ class RoomTest(unittest.TestCase):
             def join(self, name: str) -> int:
                 for each in (self._members, self.guests, self._notes, self._mails):
                     each.append(name)
-                type(self).visits += 1
+                type(self).visits += self._LIMITS["free"]
                 for stats in (self.stats, self.given, self.own):
                     stats.joins += 1
-                self._count += self._LIMITS["free"]
                 Hall._client, self._scratch = Hall._client or threading.Lock(), name
                 self._see(name)
                 return len(self._members)
 
         with self.assertLogs("holdfast") as log:
             self.assertEqual([1, 2], [ActorKit(Hall, key).actor.join("ann") for key in (1, 2)])
-        self.assertCountEqual(["_members", "guests", "visits", "_count", "_notes", "_see(seen)", "stats", "own",
+        self.assertCountEqual(["_members", "guests", "visits", "_notes", "_see(seen)", "stats", "own",
                                "size"], [line.split("'")[1] for line in log.output])
+
+    def test_a_private_counter_is_refused(self) -> None:
+        class Tickets(Actor, type="tickets"):
+            _of_class = 0
+            _shared: ClassVar[float] = 0.5
+
+            def __init__(self) -> None:
+                self._of_instance, self._lazy = 0, None
+
+            def count(self, name: str, step: int) -> None:
+                self._lazy = self._scratch = 7
+                setattr(self, name, getattr(self, name) + step)
+
+        tickets = ActorKit(Tickets, 1).actor
+        for name in "_of_class", "_shared", "_of_instance":
+            self.assertRaisesRegex(TypeError, "'%s' of Tickets has changed" % name, tickets.count, name, 1)
+            tickets.count(name, 0)
 
     def test_a_default_is_watched_behind_a_decorator(self) -> None:
         def traced(method: Any) -> Any:

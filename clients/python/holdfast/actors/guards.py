@@ -1,6 +1,7 @@
 """Finds the changes that a method makes outside the state, where nothing stores them."""
 import collections
 import dataclasses
+import decimal
 import functools
 import inspect
 import itertools
@@ -17,6 +18,7 @@ MOST_WATCHED = 500  # items of one attribute that every call compares
 THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too
 _DICTS = (dict, collections.defaultdict, collections.OrderedDict, collections.Counter)
 _MUTABLE = (*_DICTS, list, set, collections.deque, bytearray)
+_NUMBERS = (int, float, decimal.Decimal)
 _ABSENT = object()
 _OF_ACTOR = ("_type", "_version", "_methods", "_factory", "_holdfast_limit_ms", "_effects", "_abc_impl",
              "_holdfast_entries")
@@ -114,6 +116,12 @@ def _refusal_of_shared(kind: Any, name: str) -> TypeError:
                      "class would share the change, and a restart would lose it. Keep it in an annotated attribute "
                      "without _, and change that through self. If it is a cache, annotate it as a ClassVar. The call "
                      "had no effect" % (name, kind.__name__))
+
+
+def _refusal_of_counter(kind: Any, name: str) -> TypeError:
+    return TypeError("the attribute '%s' of %s has changed, but it is not part of the state, so the next call would "
+                     "find the old number. Keep it in an annotated attribute without _. If only one call needs it, "
+                     "use a local variable. The call had no effect" % (name, kind.__name__))
 
 
 def _differ(one: Any, other: Any) -> bool:
@@ -268,6 +276,7 @@ class InstanceWatch:
         """@param members: of the instance, before the call"""
         self._kind, self._usual = kind, watch_of(kind).usual
         self._before = self._others(members)
+        self._private = {name: value for name, value in members.items() if name[:1] == "_"}
         self._parts: List[_Part] = []
         for name in self._before:
             self._parts += _parts(name, members[name], None if is_thorough else MOST_WATCHED)
@@ -277,6 +286,11 @@ class InstanceWatch:
         if not self._parts and self._usual.issuperset(members):
             return
         kind = self._kind
+        for name, value in members.items():
+            if name[:1] == "_" and type(value) in _NUMBERS and name not in self._usual:
+                before = self._private.get(name, getattr(kind, name, None))
+                if type(before) in _NUMBERS and before != value:
+                    raise _refusal_of_counter(kind, name)
         for name, value in self._others(members).items():
             before = self._before.get(name, _ABSENT)
             if before is _ABSENT:
@@ -343,9 +357,10 @@ class CacheWatch:
                     watch_of(self._kind).warned.add(part.name)  # so that the factory is not asked again
                 names.append(part.name)
         for name in names:
-            fate = "the next call does not get it" if name in members else "all its actors in this worker share it"
-            watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. A cache lasts in "
-                                      "a ClassVar. Keep data in an annotated attribute without _ or ClassVar"
+            fate = ("the next call does not get it. A cache lasts in a ClassVar" if name in members
+                    else "all its actors in this worker share it. That is right for a cache")
+            watch_of(self._kind).warn(name, "a method has changed '%s', which is not stored, and %s. To store it, make "
+                                      "it an annotated attribute that is no ClassVar and has no leading _"
                                       % (name, fate))
 
 

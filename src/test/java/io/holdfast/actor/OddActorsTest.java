@@ -11,6 +11,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,8 +34,8 @@ class OddActorsTest {
   private static final String V04 = "49d6d624";
   private static final String V05 = "124251ae";
   private static final String REFUSED = "refused: ";
-  /** These have an effect in a recorded function, which version 0.4 did not notice. */
-  private static final Set<String> NEWLY_REFUSED = Set.of("continued", "journalled", "numbered");
+  /** These give a lambda to a call, or change a field outside the state, which version 0.4 allowed. */
+  private static final Set<String> NEWLY_REFUSED = Set.of("calls", "continued", "journalled", "numbered");
   @TempDir
   private static Path work;
 
@@ -103,13 +104,14 @@ class OddActorsTest {
     Map<String, String> first = run(directory, 1);
     Map<String, String> reopened = run(directory, 4);
     for (Map.Entry<String, Map<String, String>> run : Map.of("first.txt", first, "reopened.txt", reopened).entrySet()) {
+      Map<String, String> today = new HashMap<>(run.getValue());
       recorded(V04, run.getKey()).forEach((type, line) -> {
-        if (line.contains(REFUSED)) {
-          assertThat(run.getValue().get(type)).isEqualTo(line);
-        } else {
-          assertThat(run.getValue().get(type).contains(REFUSED)).as(type).isEqualTo(NEWLY_REFUSED.contains(type));
+        if (line.contains(REFUSED) && !NEWLY_REFUSED.contains(type)) {
+          assertThat(today.remove(type)).isEqualTo(line);
         }
       });
+      assertThat(today.keySet()).filteredOn(type -> today.get(type).contains(REFUSED))
+          .containsExactlyInAnyOrderElementsOf(NEWLY_REFUSED);
     }
   }
 }

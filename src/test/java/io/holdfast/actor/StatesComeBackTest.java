@@ -246,17 +246,17 @@ class StatesComeBackTest {
   }
 
   @Test
-  void aFieldThatOnlyCountsBesideTheWorkOfAnOperationMayChange() {
-    assertThat(run(actor -> actor.put(Things.of(new TreeSet<>())).map(++actor.count).result()).cause()).isNull();
-    kit.restart();
-    assertThat(run(actor -> actor.count++ < 0 ? null : "a result").result()).isEqualTo("a result");
+  void soIsOneBesideOtherWork() {
+    assertThat(run(actor -> actor.put(Things.of(new TreeSet<>())).map(++actor.count).result()).cause())
+        .hasMessageContaining("KeeperActor.count");
+    assertThat(run(actor -> actor.count++ < 0 ? null : "a result").cause()).hasMessageContaining("KeeperActor.count");
+    assertThat(run(actor -> actor.prices.computeIfAbsent("tea", String::length)).cause())
+        .hasMessageContaining("mark a cache transient");
   }
 
   @Test
-  void aCacheAndWhatTheFactoryGivesMayChange() {
+  void aTransientFieldMayChange() {
     assertThat(run(actor -> ++actor.marked).result()).isEqualTo(1L);
-    assertThat(run(actor -> actor.prices.computeIfAbsent("tea", String::length)).result()).isEqualTo(3L);
-    assertThat(run(actor -> actor.prices.remove("tea")).result()).isEqualTo(3L);
   }
 
   @Test

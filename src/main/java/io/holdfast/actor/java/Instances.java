@@ -53,7 +53,7 @@ final class Instances {
     forget();
     Actor<?> fresh = code.newInstance();
     ActorAccess.belongTo(fresh, owner);
-    fields = new InstanceFields(fresh, code::newInstance, code.warnings());
+    fields = new InstanceFields(fresh, code::newInstance);
     made = fresh;
     latest = fresh;
     late = new LateAssignments(fresh, Instances::isBoundToInstance);

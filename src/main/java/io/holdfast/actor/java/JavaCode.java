@@ -293,7 +293,7 @@ final class JavaCode implements ActorCode, ActorScope {
     @Override
     public List<ActorFact> facts(Object result) {
       List<ActorFact> facts = close();
-      instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), result);
+      instances.fields().checkUnchanged();
       operation.checkResultArrives(result);
       if (RequestResults.isWanted(activation.call())) {
         operation.checkResultIsReadable(result);
