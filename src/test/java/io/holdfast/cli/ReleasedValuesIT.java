@@ -28,7 +28,10 @@ class ReleasedValuesIT {
   /** The records whose annotations cannot be followed. A state may have them only with the mark. */
   private static final String UNUSABLE = "Swapped|Conflicting|Code|Kind";
   private static final String ANNOTATED =
-      "(?!(?:State|Street|IgnoredType|SecondsBeside|InList|InSet|InKey|Sealed)\\()\\w+";
+      "(?!(?:State|Street|SecondsBeside|InList|InSet|InKey|Sealed)\\()\\w+";
+  /** An actor keeps their hidden parts, but refuses to write them anew unless the record has the mark. */
+  private static final List<String> LOSSY_IN_STATE =
+      List.of("IgnoredType", "IgnoredInside", "Formatted", "SecondsAndIgnored", "InSet", "InKey");
 
   @TempDir
   Path directory;
@@ -42,13 +45,13 @@ class ReleasedValuesIT {
     Map<String, String> later = recorded(V04);
     expected.replaceAll((step, answer) -> step.endsWith(" form") ? later.getOrDefault(step, answer) : answer);
     expected.putAll(answers(TABLE.resolve("ambiguous.txt")));
-    assertThat(run(V03, UNUSABLE)).containsAllEntriesOf(expected);
+    assertThat(run(V03, UNUSABLE)).containsAllEntriesOf(withUnchangedStates(expected));
   }
 
   @LongTest
   @Test
   void dataOfVersion05GivesItsAnswers() throws Exception {
-    assertThat(run(V05, UNUSABLE)).containsAllEntriesOf(recorded(V05));
+    assertThat(run(V05, UNUSABLE)).containsAllEntriesOf(withUnchangedStates(recorded(V05)));
   }
 
   @ReleaseTest
@@ -61,6 +64,14 @@ class ReleasedValuesIT {
   @Test
   void withItsAnnotatedRecordsMarkedPlainDataOfVersion03GivesAllItsAnswers() throws Exception {
     assertThat(run(V03, ANNOTATED)).containsAllEntriesOf(recorded(V03));
+  }
+
+  private static Map<String, String> withUnchangedStates(Map<String, String> answers) {
+    for (String name : LOSSY_IN_STATE) {
+      answers.put(name + " state.change", "fails");
+      answers.compute(name + " restarted.state", (step, state) -> state.replaceFirst("n=2", "n=1"));
+    }
+    return answers;
   }
 
   /** A call that a release refused may work now. */

@@ -2,6 +2,7 @@ package io.holdfast.model.binding.schemas;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -133,7 +134,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
   private static boolean isLeftOut(AnnotatedMember member, BeanDescription owner) {
     JsonInclude mark = member.hasAnnotation(JsonInclude.class) ? member.getAnnotation(JsonInclude.class)
         : owner.getClassInfo().getAnnotation(JsonInclude.class);
-    return mark != null && switch (mark.value()) {
+    return member.getRawType().isAnnotationPresent(JsonIgnoreType.class) || mark != null && switch (mark.value()) {
       case ALWAYS -> false;
       case NON_NULL, NON_ABSENT, NON_EMPTY -> !member.getRawType().isPrimitive();
       default -> true;
