@@ -18,7 +18,8 @@ final class EndedListeners {
   /** The sweep is a call, so that it has the turn and the thread of the methods, and its result is stored. */
   static final String OPERATION = ReferenceNames.SWEEP;
   private static final Logger log = LoggerFactory.getLogger(EndedListeners.class);
-  private static final long LEAST_PAUSE_MS = 50;
+  /** To collect more listeners for one turn. */
+  private static final long GATHER_MS = 50;
   private static final long RETRY_MS = 2_000;
   /** In one turn. A declared method may search a long list for each listener, and other calls wait meanwhile. */
   private static final int MOST_REMOVALS = 200;
@@ -37,7 +38,7 @@ final class EndedListeners {
 
   void add(RemoteListener ended) {
     waiting.add(ended);
-    plan(LEAST_PAUSE_MS);
+    plan(GATHER_MS);
   }
 
   private void plan(long pauseMs) {
@@ -50,7 +51,7 @@ final class EndedListeners {
   private void callSweep() {
     owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
       isPlanned = false;
-      plan(done.succeeded() ? LEAST_PAUSE_MS : RETRY_MS);
+      plan(done.failed() ? RETRY_MS : waiting.size() < MOST_REMOVALS ? GATHER_MS : 1);
     }));
   }
 

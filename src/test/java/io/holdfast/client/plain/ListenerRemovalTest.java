@@ -180,7 +180,7 @@ class ListenerRemovalTest extends WithHost {
   void aMethodThatThrowsOrDoesNotFitIsReported() {
     deploy(SharedVerticle.ofPlain("grumpy", new Grumpy()).listenerRemoval(Club.class, "quit"));
     deploy(SharedVerticle.ofPlain("unfit", new Club()).listenerRemoval(Corner.class, "standUp"));
-    try (LogLines log = new LogLines("io.holdfast.object.reference.DeclaredSweep").quiet()) {
+    try (LogLines log = new LogLines("io.holdfast.object.reference.EndedListeners").quiet()) {
       SharedObjects client = connect(port);
       for (String name : List.of("grumpy", "grumpy", "unfit")) {
         await(client.existing(ClubView.class, name).join("ann", new Heard()::add));

@@ -33,6 +33,7 @@ import java.beans.PropertyChangeSupport;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -421,9 +422,28 @@ class ListenersTest extends WithHost {
     assertThat(await(feed.count())).isZero();
   }
 
+  /** Finds a listener without a search. */
+  public static class Crowd {
+    private final Set<Consumer<String>> listeners = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    public void addListener(Consumer<String> listener) {
+      listeners.add(listener);
+    }
+
+    public boolean removeListener(Consumer<String> listener) {
+      return listeners.remove(listener);
+    }
+
+    public int count() {
+      return listeners.size();
+    }
+  }
+
   @Test
   @LongTest
   void removedListenersAreFreedAndOnlyOthersCountForTheLimit() {
+    name = share(new Crowd(), deployment -> deployment.listenerRemoval(Crowd.class, "removeListener"));
+    feed = client.existing(Feed.class, name);
     Consumer<String> first = heard::add;
     WeakReference<Object> freed = new WeakReference<>(first);
     feed.addListener(first);

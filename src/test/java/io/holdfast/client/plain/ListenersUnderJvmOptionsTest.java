@@ -61,7 +61,7 @@ class ListenersUnderJvmOptionsTest {
     try {
       String output = new String(child.getInputStream().readAllBytes());
       assertThat(child.waitFor()).as(output).isZero();
-      assertThat(output).contains("removedListenersDoNotCountForTheLimit", "oneThatStaysThrows");
+      assertThat(output).contains("removedListenersDoNotCountForTheLimit", "itStaysAndThrowsAsInRmi");
     } finally {
       child.destroyForcibly();
     }
