@@ -2,7 +2,7 @@
 
 const STEPS = {
   HOLDFAST_PROXIES: 'Let your Java and Python programs expect that proxies of one object are equal',
-  HOLDFAST_VALUE_FORMS: "Values have one form. Check the classes of your actors with 'holdfast preflight'",
+  HOLDFAST_VALUE_FORMS: 'It applied only to Java and Python. Take their steps',
   HOLDFAST_WAITS: 'Let your Java programs pass a Wait, in place of a timeout of the Future',
 };
 

@@ -4,7 +4,8 @@ import os
 _STEPS = {
     "HOLDFAST_PROXIES": "Proxies of one object are equal, and a worker's exception keeps its class. Use id(proxy) for "
                         "distinct keys, and catch holdfast.Outage in place of ConnectionError",
-    "HOLDFAST_VALUE_FORMS": "Values have one form. Check the classes of your actors with 'holdfast preflight'",
+    "HOLDFAST_VALUE_FORMS": "Values become the classes that their annotations name. Annotate what must stay plain as "
+                            "dict or Any",
     "HOLDFAST_WAITS": "It applied only to Java. Pass a Wait there, in place of a timeout of the Future",
 }
 

@@ -113,7 +113,8 @@ public final class RecipeDeployment {
       ListenerRemoval.firstTakingListener(type.model()).ifPresent(method -> {
         throw new IllegalArgumentException(recipe.type().getName() + "." + method.getName() + " takes a listener, "
             + "which would stay in the state after its client has gone. Name the method that removes one, as in "
-            + "listenerRemoval(" + recipe.type().getSimpleName() + ".class, \"removeListener\"); it may be private");
+            + "listenerRemoval(" + recipe.type().getSimpleName() + ".class, \"removeListener\"); it may be private. "
+            + "If callers do not need " + method.getName() + ", name the methods to expose instead");
       });
     }
     if (isOnEventLoop && type.model().operations().stream()

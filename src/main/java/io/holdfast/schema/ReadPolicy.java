@@ -193,7 +193,8 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
 
   private void decline(Misfit misfit, boolean isSurelyWrong, String cause) {
     String why = cause + (purpose.isStored() ? "; or run the class that has stored it; or raise @StateVersion, and "
-        + "convert it" : "; or run the version of the class that has written it");
+        + "convert it" : purpose == ReadFor.CALL ? "; or correct the call"
+        : "; or run the version of the class that has written it");
     if (isSurelyWrong || STRICTLY.get() != null || !mayBeOfLenientClass(misfit)) {
       throw new IllegalArgumentException(why);
     }

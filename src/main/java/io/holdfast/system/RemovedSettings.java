@@ -22,8 +22,8 @@ public final class RemovedSettings {
 
   /** Each has the name of its environment variable, and then that of its system property. */
   private static final List<Removal> SWITCHES = List.of(
-      new Removal("A call is now always withdrawn at its timeout. Keep the call's own future if you need a late "
-          + "result, and then unset it", "HOLDFAST_WAITS", "holdfast.waits"),
+      new Removal("A call is now always withdrawn at its timeout. To wait longer, pass a Wait, or call "
+          + "again. Then unset it", "HOLDFAST_WAITS", "holdfast.waits"),
       new Removal("Two proxies of one object are now always equal, and an exception keeps its class. Use an "
           + "IdentityHashMap to tell proxies apart, and then unset it", "HOLDFAST_PROXIES", "holdfast.proxies"),
       new Removal("If it has the value 0.3 or 0.3-exact, first mark each record that has Jackson's annotations with "
@@ -40,8 +40,9 @@ public final class RemovedSettings {
           "limits.python.strangers", "limits.python.handshakeMs", "limits.python.stallMs"),
       new Removal("Delete it. A journal has one log, and the first start merges a divided one", "journal.shards",
           "--shard", "--shards"),
-      new Removal("Write \"http\": {\"address\": …}", "http"),
-      new Removal("Write \"cluster\": {\"address\": …}, or delete it if it is null", "cluster"),
+      new Removal("That is, its form as one text. Write \"http\": {\"address\": …}", "http"),
+      new Removal("That is, its form as one text. Write \"cluster\": {\"address\": …}, or delete it if it is null",
+          "cluster"),
       new Removal("Give the option --cluster-host instead", "clusterHost"));
 
   private RemovedSettings() {

@@ -331,14 +331,14 @@ class MethodRefsTest {
         way("as a lambda in", desk -> desk.send(Desk.class, "2", (other, a) -> other.one(a), "a")),
         way("move a branch into the continuation's operation", desk -> desk.task(Till.class, Till::isOpen)
             .then((Desk own, String a) -> own.one(a), "a")),
-        way("not a callback", desk -> desk.send(Desk.class, "2", other -> other.one("a").compose(other::one))),
-        way("not a callback", desk -> desk.request(Desk.class, "2", other -> other.one("a"))),
-        way("not a callback", desk -> desk.task(Till.class, till -> till.decline())),
-        way("not a callback", desk -> desk.remind("a", SECOND, (Desk own) -> own.one("a"))),
-        way("not a callback", desk -> desk.remindEvery("a", SECOND, (Desk own) -> own.one("a"))),
-        way("not a callback", desk -> desk.request(Desk.class, "2", Desk::none)
+        way("cannot store code", desk -> desk.send(Desk.class, "2", other -> other.one("a").compose(other::one))),
+        way("cannot store code", desk -> desk.request(Desk.class, "2", other -> other.one("a"))),
+        way("cannot store code", desk -> desk.task(Till.class, till -> till.decline())),
+        way("cannot store code", desk -> desk.remind("a", SECOND, (Desk own) -> own.one("a"))),
+        way("cannot store code", desk -> desk.remindEvery("a", SECOND, (Desk own) -> own.one("a"))),
+        way("cannot store code", desk -> desk.request(Desk.class, "2", Desk::none)
             .then((Desk own, String text) -> own.one(text))),
-        way("not a callback", desk -> desk.task(Till.class, Till::open).orElse((Desk own) -> own.none())),
+        way("cannot store code", desk -> desk.task(Till.class, Till::open).orElse((Desk own) -> own.none())),
         way("MethodRef.Call0", desk -> desk.send(Desk.class, "2", new MethodRef.Call0<Desk>() {
           @Override
           public void call(Desk target) {

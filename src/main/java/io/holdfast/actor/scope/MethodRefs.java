@@ -62,9 +62,9 @@ public final class MethodRefs {
           + ". To pass a reference through a method of your own, declare its parameter as MethodRef.Call0 or the like");
     } else if (described.getImplMethodName().startsWith("lambda$")) {
       return new BadArguments("a call of " + name + " was given as a lambda in "
-          + described.getCapturingClass().replace('/', '.') + ". That is not a callback: only one call could be kept "
-          + "of it, and no branch or effect. " + form + ". Give variable arguments as one array. For then and "
-          + "orElse, move a branch into the continuation's operation, which gets the outcome");
+          + described.getCapturingClass().replace('/', '.') + ". Holdfast stores the call, and cannot store code. "
+          + form + ". Give variable arguments as one array. For then and orElse, move a branch into the "
+          + "continuation's operation, which gets the outcome");
     }
     return new BadArguments(described.getImplClass().replace('/', '.') + "::" + described.getImplMethodName()
         + " is no operation of the interface " + type.declaration().getName() + ". " + form);

@@ -56,7 +56,7 @@ class SettingsDocumentsTest {
 
         If the file has an unknown key, a duplicate key or a wrong value, the host exits with code 2. For each error,
         it prints the key and what is allowed. `holdfast serve --check --config FILE` checks the file without starting
-        a host. Settings of earlier versions still work or are ignored; the host says which to change.
+        a host. A setting that has been removed stops the start, and the host names its replacement.
 
         Every listener notices within about 30 s that a client's machine has lost its power or its network. This
         time cannot be set. `limits.bridge.idleMs` also detects programs that hang.
