@@ -7,8 +7,9 @@ import holdfast
 from holdfast._operations import HostOperations
 from holdfast.actors import states, turns
 from holdfast.actors.calls import method_of
-from holdfast.actors.data import unset
+from holdfast.actors.data import state_forms, unset
 from holdfast.actors.data.state_forms import restore, state_of
+from holdfast.actors.entries import entry_forms
 from holdfast.proxy import HOST
 
 from .deployments import DeployingCase
@@ -230,7 +231,8 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
     def test_a_migration_fills_in_the_values_and_only_the_class_sees_the_note(self) -> None:
         DeployingCase.setUp(self)
         m, changes = self.m, self.m.named("changes").Queue()
-        with mock.patch.object(unset, "NOTED", unset.every_unset):  # as version 0.5
+        with mock.patch.object(state_forms, "NOTED", unset.every_unset), mock.patch.object(
+                entry_forms, "NOTED", unset.every_unset):  # as version 0.5 has stored them
             m.run_actors(self.load(TERMS, PLAIN).Deal)
             m.actor("deal", 1).keep({"rate": 1})
         self.assertEqual({"kept": {"rate": 1}}, changes.get(timeout=LATEST_S)["state"])

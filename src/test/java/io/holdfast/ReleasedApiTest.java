@@ -47,7 +47,7 @@ class ReleasedApiTest {
   private static final String INTERNAL = "org.jetbrains.annotations.ApiStatus$Internal"; // a nested class may have it
   private static final Pattern OWN_CLASS = Pattern.compile("io[./]holdfast[./][\\w./$]+");
   private static final Pattern BREAKING = Pattern.compile("(?ms)^\\*\\*Breaking\\*\\*$.*?(?:^$|\\z)");
-  private static final Pattern CODE = Pattern.compile("`([\\w.]+)[^`]*`");
+  private static final Pattern CODE = Pattern.compile("`([\\w.]*)[^`]*`");
 
   @TempDir
   Path directory;

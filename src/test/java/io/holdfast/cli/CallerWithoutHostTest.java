@@ -367,7 +367,7 @@ class CallerWithoutHostTest {
     assertThat(Stream.of(new GiveVote(), new ClaimLead(), new FoundCluster(), new ReadLog(), new EndAsLeader()))
         .allSatisfy(message -> assertThat(failureOf(link.ask(leader, message))).isInstanceOf(Denied.class));
     await(link.ask(leader, new SayHello(DictValue.of("objects", true, "voter", "guest", "host", "127.0.0.1", "port", 0,
-        "cluster", "", "has_voted", false, "expected", 3, "address", "guest:1", "version", "0.9.0", "protocol", 6,
+        "cluster", "", "has_voted", false, "expected", 3, "address", "guest:1", "version", "0.9.0", "protocol", 7,
         "written", 0, "owner", "", "problem", ""))));
     assertThat(await(objects.host().clusterStatus()).hosts()).extracting(ClusterHost::id).doesNotContain("guest");
     await(link.close());

@@ -12,7 +12,9 @@ import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,18 +72,21 @@ class StandingInMemoryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aChangeWithoutACallMovesWithIt(boolean stops) {
+  void aChangeWithoutACallMovesWithIt(boolean stops) throws Exception {
     Vertx next = cluster.join("a");
     await(start(next));
     Vertx first = cluster.join("b");
     Host leaving = await(start(first));
     Employee instance = new Employee();
-    String id = await(first.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> instance)
-        .without("calls")));
+    CompletableFuture<ExecutorService> itsTurns = new CompletableFuture<>();
+    String id = await(first.deployVerticle(SharedVerticle.durable("bob", Employee.class, () -> {
+      itsTurns.complete(ObjectExecutor.current());
+      return instance;
+    }).without("calls")));
     await(deploy(next));
     assertThat(await(bob(next).raise(1))).isEqualTo(1001);
 
-    instance.raise(10);
+    itsTurns.get().submit(() -> instance.raise(10)).get();
     await(stops ? leaving.stop() : first.undeploy(id));
     assertThat(await(bob(next).raise(1))).isEqualTo(1012);
   }

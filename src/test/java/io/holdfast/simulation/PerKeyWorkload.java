@@ -103,7 +103,7 @@ final class PerKeyWorkload extends Workload {
 
   private static Recipe recipeOf(Function<String, Purse> factory) {
     return SharedVerticle.perKey(TYPE, Purse.class, factory).reading("all").afterRestore(Purse.class, Purse::rebuild)
-        .rebuilding("index").retired("noted").recipe().orElseThrow();
+        .rebuilding("index").recipe().orElseThrow();
   }
 
   @Override

@@ -111,8 +111,11 @@ public final class ForeignClasses {
   /** @param methods their names, with spaces between them */
   private static <T> DurableKit of(Class<T> type, Factory<? extends T> factory, String methods, Class<?>... arguments) {
     String name = type.getName() + Stream.of(arguments).map(each -> "-" + each.getSimpleName()).collect(joining());
+    // Their visitors, such as batchForEach, look like listeners.
+    String[] exposed = type.getName().matches("org\\.(eclipse|roaringbitmap)\\..*") ? methods.split(" ")
+        : new String[0];
     return DurableKit.of(vertx -> {
-      SharedVerticle verticle = declared(SharedVerticle.durable(name, type, factory));
+      SharedVerticle verticle = declared(SharedVerticle.durable(name, type, factory, exposed));
       return arguments.length == 0 ? verticle : verticle.typeArguments(type, arguments);
     }).randomCalls(CALLS, Seeds.of(name.hashCode()), methods.split(" "));
   }
