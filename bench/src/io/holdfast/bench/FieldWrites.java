@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.model.fields.DurableFields;
+import io.holdfast.model.fields.FieldChoice;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -114,7 +114,7 @@ public final class FieldWrites {
 
   /** The entries come after the factory, as those of calls do. */
   private static Callable<?> storing(Book book, int entries) {
-    DurableFields fields = new DurableFields(book, Set.of());
+    DurableFields fields = new DurableFields(book, FieldChoice.NONE);
     for (int i = 0; i < entries; i++) {
       book.add("key-" + (10 * ENTRIES + i), ENTRIES + i % ENTRIES); // so that all entries have the same size
     }

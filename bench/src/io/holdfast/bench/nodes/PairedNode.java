@@ -13,6 +13,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.server.HostVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
@@ -80,6 +81,8 @@ public final class PairedNode {
     if (side == Side.LINKED || side == Side.GUEST && isFirst) {
       JsonObject config = host(directory, isFirst, address);
       await(vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config)));
+    } else if (side == Side.HOLDFAST && isFirst) {
+      await(Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())));
     }
     Sharing sharing = side == Side.VERTX ? new WithVertx(vertx)
         : new WithHoldfast(vertx, () -> SharedObjects.connect(vertx));
