@@ -261,7 +261,7 @@ class ActorTest extends Steps {
 
   static final class ConnectingActor extends CachingActor {
     private Object client;
-    private boolean isConnected;
+    private transient boolean isConnected;
 
     @Override
     public Future<Integer> count() {
