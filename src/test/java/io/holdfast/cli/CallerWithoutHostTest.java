@@ -26,6 +26,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -368,7 +369,8 @@ class CallerWithoutHostTest {
         .allSatisfy(message -> assertThat(failureOf(link.ask(leader, message))).isInstanceOf(Denied.class));
     await(link.ask(leader, new SayHello(DictValue.of("objects", true, "voter", "guest", "host", "127.0.0.1", "port", 0,
         "cluster", "", "has_voted", false, "expected", 3, "address", "guest:1", "version", "0.9.0", "protocol", 7,
-        "written", 0, "owner", "", "problem", ""))));
+        "written", 0, "owner", "", "problem", "", "takes_work", true, "stands_in", false, "checks_users", false,
+        "failing", Value.from(List.of())))));
     assertThat(await(objects.host().clusterStatus()).hosts()).extracting(ClusterHost::id).doesNotContain("guest");
     await(link.close());
     await(other.close());
