@@ -152,7 +152,7 @@ public final class PlantedBugsTest {
         "Math.min(actor.reminderMs(), actor.expiryMs())",
         "actor.answerBytes() > 0 ? actor.expiryMs() : actor.reminderMs()", "during a rest"),
     STARTS_A_DURABLE_OBJECT_AFRESH(CLASSES, "object.instance.StandingInstance",
-        "StateBecame stored = «unstored != null ? unstored : kept.whole()»;", "(StateBecame) null", ""),
+        "StateBecame stored = «unstored.latest()»;", "(StateBecame) null", ""),
     TAKES_OVER_THE_STATE_BEFORE_THE_EDITS(CLASSES, "object.instance.KeptState",
         "«whole = null;»\n    } else", "{ }", ""),
     SENDS_AN_EVENT_BEFORE_IT_IS_DURABLE(REFERENCES, "object.reference.ListenerTable",
