@@ -158,7 +158,7 @@ public final class PlantedBugsTest {
     SENDS_AN_EVENT_BEFORE_IT_IS_DURABLE(REFERENCES, "object.reference.ListenerTable",
         "«owner.durable()».onSuccess", "io.vertx.core.Future.succeededFuture()", "before it was durable"),
     HIDES_THE_GAP_OF_A_FAILOVER(REFERENCES, "object.reference.ListenerTable",
-        "if («isNew» || isInherited && ", "!isNew", "heard"),
+        "if («isNew») {\n      add(", "!isNew", "heard"),
     KEEPS_THE_INSTANCE_OF_A_KEY_THAT_HAS_THROWN(PER_KEY, "actor.plain.PerKeyCode",
         "«!keepsInstance» ||", "false", ""),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
