@@ -463,6 +463,59 @@ class ClusterJournalTest {
   }
 
   @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void aFormerLeaderWhoseDiskIsFreedDoesNotDeposeItsSuccessor() throws Exception {
+    Voter small = ownerWithSmallDisk();
+    Path filler = Filler.fill(small.disk);
+    Voter next = voters.get(1);
+    long term = small.journal.endLease();
+    voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
+    await(small.journal.handOver(next.journal.id()), "a hand-over");
+    say(MANY);
+    until("the problem", () -> small.journal.problem().filter(why -> why.contains("failed")).isPresent());
+    assertThat(besideTheLog(small, "raft-meta")).content().contains("term=" + term);
+    long successors = owner().journal.term();
+
+    Files.delete(filler);
+    awaitCopy(small);
+    assertThat(owner().journal.term()).isEqualTo(successors);
+  }
+
+  @Test
+  void aVoterWhoseDiskHasMissedATermContinuesInTheTermOfItsLog() throws Exception {
+    start(3);
+    List<Voter> before = List.copyOf(voters);
+    long term = owner().journal.term();
+    say(1);
+    Voter follower = before.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    awaitCopy(follower);
+    for (Voter voter : before) {
+      voters.remove(voter);
+      await(voter.journal.close(), "the end of a voter");
+    }
+    Files.writeString(besideTheLog(follower, "raft-meta"), "term=" + (term - 1) + "\nvotedFor=\n");
+    Voter back = new Voter(follower.disk);
+    until("its log", () -> back.journal.voters().size() == 3);
+    assertThat(back.journal.term()).isGreaterThanOrEqualTo(term);
+  }
+
+  @Test
+  void anEmptiedFileOfVotersIsWrittenAgainBeforeASnapshotReplacesTheLog() throws Exception {
+    snapshotBytes = 10_000;
+    start(3);
+    Voter follower = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    Path named = Files.write(besideTheLog(follower, "raft-meta.conf"), new byte[0]);
+    say(20);
+    until("a snapshot", () -> hasSnapshot(follower));
+    assertThat(named).isNotEmptyFile();
+    assertThat(new LogFiles(follower.disk.resolve("journal")).voters()).hasSize(3);
+  }
+
+  private static Path besideTheLog(Voter voter, String name) {
+    return new LogFiles(voter.disk.resolve("journal")).directory().resolve("current").resolve(name);
+  }
+
+  @Test
   @ReleaseTest
   void aVoterThatCannotStartOnAFullDiskSaysWhatToDo() throws Exception {
     Voter small = new Voter(smallDisk());

@@ -6,12 +6,14 @@ import io.holdfast.system.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -25,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The two small files that Ratis keeps beside the log: {@code raft-meta} has the term that a voter knows and its vote
- * in that term, {@code raft-meta.conf} has the voters. If the disk is full when one of them changes, Ratis replaces the
- * good file by an empty one. This class gives such files contents again, and writes them where Ratis does not run.
+ * in that term, {@code raft-meta.conf} has the voters. If the disk is full when Ratis writes one, it replaces the
+ * good file by an empty one. This class writes them without that risk, and gives emptied files contents again.
  */
 @ApiStatus.Internal
 public final class VoterFiles {
@@ -110,7 +112,7 @@ public final class VoterFiles {
         .setConfigurationEntry(RaftConfigurationProto.newBuilder().addAllPeers(names.stream()
             .map(name -> RaftPeer.newBuilder().setId(name).build().getRaftPeerProto()).toList())).build();
     DurableFiles.createDirectories(vote.getParent());
-    writeVote(at.getTerm());
+    writeVote(at.getTerm(), "");
     JournalFile.writeWhole(vote.resolveSibling(SegmentFile.openName(at.getIndex())), SegmentFile.withOnly(first));
     JournalFile.writeWhole(voters, first.toByteArray());
     return at;
@@ -138,8 +140,20 @@ public final class VoterFiles {
     return TermIndex.valueOf(applied());
   }
 
-  private void writeVote(long term) throws IOException {
-    JournalFile.writeWhole(vote, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.UTF_8));
+  /** @param voter empty if this one has not voted in that term */
+  public void writeVote(long term, String voter) throws IOException {
+    Properties contents = new Properties();
+    contents.putAll(Map.of(TERM, Long.toString(term), VOTE, voter));
+    StringWriter text = new StringWriter();
+    contents.store(text, null);
+    JournalFile.writeWhole(vote, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes the entry that names the voters, if Ratis has failed to. Without the file, only the log names them. */
+  public void keepVoters(LogEntryProto latest) throws IOException {
+    if (!Files.exists(voters) || Files.size(voters) == 0) {
+      JournalFile.writeWhole(voters, latest.toByteArray());
+    }
   }
 
   public void repair() throws IOException {
@@ -170,8 +184,8 @@ public final class VoterFiles {
   }
 
   /**
-   * Nobody knows in which terms this voter has voted, and it must not vote twice in one of them. So it continues in a
-   * term that is later than all of them.
+   * Versions up to 0.9 have left such a file. Nobody knows in which terms this voter has voted, and it must not vote
+   * twice in one of them. So it continues in a term that is later than all of them.
    */
   private void repairVote() throws IOException {
     Path snapshot = files.snapshot();
@@ -180,7 +194,7 @@ public final class VoterFiles {
       segment.read(entry -> latest[0] = Math.max(latest[0], entry.term()));
     }
     long term = latest[0] + UNKNOWN_TERMS;
-    writeVote(term);
+    writeVote(term, "");
     log.warn("{} had lost its contents, because the disk was full when this host voted. No object is lost. The host "
         + "votes again from term {} on", vote, term);
   }

@@ -6,6 +6,7 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.VoterFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.FollowerSnapshots;
 import io.holdfast.journal.snapshot.Snapshots;
@@ -81,6 +82,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private volatile boolean isClosed;
   private volatile RaftLog entries; // null until it is needed
   private volatile SnapshotInfo latest; // null if there is none
+  private volatile LogEntryProto namedVoters; // the latest that was applied; null before the first
   private boolean leads; // guarded by this: the first entry of this host's term comes next
   private volatile Ownership owner; // null while another host owns the log; written under the lock
   private volatile CompletableFuture<Void> forgetting; // what this host did as an owner; null if there is nothing
@@ -121,6 +123,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     server.transport().makesDivision(false);
     super.initialize(raft, group, storage);
     getLifeCycle().startAndTransition(this::replaySnapshot, IOException.class);
+    VoteStorage.install(division(), storage, new VoterFiles(files), latest == null ? 0 : latest.getTerm());
   }
 
   private void replaySnapshot() throws IOException {
@@ -338,8 +341,16 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+    namedVoters = LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(voters).build();
     if (voters.getPeersList().stream().anyMatch(peer -> peer.getId().equals(getId().toByteString()))) {
       whenVoter.run(); // else this host is about to get a vote, or has lost it
+    }
+  }
+
+  /** Comes before the log is shortened, which may remove the entry that names the voters. */
+  private void keepVoters() throws IOException {
+    if (namedVoters != null) {
+      new VoterFiles(files).keepVoters(namedVoters);
     }
   }
 
@@ -451,6 +462,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     if (unreadable) {
       return RaftLog.INVALID_LOG_INDEX;
     }
+    keepVoters();
     synchronized (replaying) {
       if (!hasOwned && !isAhead()) { // a term may have ended since it has caught up
         snapshots.write();
@@ -466,6 +478,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       if (!following().isWanted().getAsBoolean()) {
         return;
       } else if (latest != null && latest.getIndex() == replay.whole().getIndex()) {
+        keepVoters();
         snapshots.write();
         lookForSnapshot();
         division().getRaftLog().purge(latest.getIndex());
@@ -482,6 +495,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   @Override
   public void pause() {
     try {
+      keepVoters();
       files.syncArrived();
       LogDamage.requireIntactArrival(files);
     } catch (IOException e) {
