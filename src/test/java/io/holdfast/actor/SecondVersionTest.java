@@ -246,7 +246,7 @@ class SecondVersionTest {
     sales.deploy(Savings.SecondSavings.class);
     sales.done(sales.call("1", "book", Arguments.positional(Value.of(0), Value.of(0), Value.of(3))));
     Promise<Void> admission = Promise.promise();
-    sales.classes.admitWith(code -> admission.future());
+    sales.classes.admitWith(Future::succeededFuture, code -> admission.future());
     sales.classes.storeVersion("savings", 1);
     Future<Value> edit = sales.mend("1", "cents=900");
     admission.complete();

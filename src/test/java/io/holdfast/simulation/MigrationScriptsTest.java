@@ -147,6 +147,34 @@ class MigrationScriptsTest {
     });
   }
 
+  @Test
+  void aHostThatHasMissedARollbackStoresNothingWhenItIsElected() {
+    SimulatedCluster.run(Seeds.of(5), PARTITIONS, of(SecondSavings.class), cluster -> {
+      cluster.awaitBalance(List.of(0, 1, 2), 120_000);
+      callAll(cluster, "book", 0, 1, 3);
+      SimulatedHost first = cluster.leader();
+      SimulatedHost cutOff = cluster.follower();
+      cluster.network.set(cutOff.machine, first.machine, Wire.DROPS);
+      cluster.world.run(15_000); // until the two take each other for gone
+      IntStream.range(1, PARTITIONS).filter(partition -> cluster.leader(partition) != first)
+          .forEach(partition -> cluster.consensus(partition).elect(first.log.ofPartition(partition), true));
+      cluster.world.run(2_000);
+      cluster.world.await("the rollback", cluster.command(first, "begin_migration", TYPE, Value.of(1)));
+
+      cluster.consensus(1).elect(cutOff.log.ofPartition(1), true);
+      cluster.world.run(1_000);
+      String name = NAMES.stream().filter(each -> cluster.promises.layout().partitionOf(each) == 1).findFirst()
+          .orElseThrow();
+      Future<Value> booked = cutOff.call(Caller.anonymous(), name, "book", Value.of(1), Value.of(1), Value.of(1));
+      cluster.world.until("the call ends", 60_000, booked::isComplete);
+      assertThat(booked.cause()).isInstanceOf(Unavailable.class).hasMessageContaining("is rolled back");
+
+      cluster.network.heal();
+      cluster.world.run(15_000);
+      assertThat(callAll(cluster, "book", 1, 1, 1)).containsOnly(Value.of(4));
+    });
+  }
+
   /** Workers are away like this while the hosts restart, and must then go on downgrading. */
   @Test
   void aRollbackOutlastsAnyTimeWithoutAClass() {

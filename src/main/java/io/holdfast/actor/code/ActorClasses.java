@@ -28,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -50,6 +51,7 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
   private final Map<ActorClass, ObjectType> types = new ConcurrentHashMap<>();
   private final KnownSchemas schemas = new KnownSchemas();
   private final Map<String, Long> storedVersions = new ConcurrentHashMap<>();
+  private volatile Supplier<Future<?>> latestVersions = Future::succeededFuture;
   private volatile Function<ActorClass, Future<?>> admission = code -> Future.succeededFuture();
   private volatile BiConsumer<Set<String>, Runnable> removal = (leaving, step) -> step.run();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -226,10 +228,18 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
    * may belong to code that has stopped.
    */
   public Future<?> admitted(ActorClass code) {
-    return storedVersion(code.name()) == 0 ? Future.succeededFuture() : admission.apply(code);
+    Future<?> known = versionKnown(code.name());
+    return !known.succeeded() ? known.compose(now -> admitted(code))
+        : storedVersion(code.name()) == 0 ? known : admission.apply(code);
   }
 
-  public void admitWith(Function<ActorClass, Future<?>> ofHost) {
+  /** Completes, on any thread, when this host cannot have missed the beginning of a rollback of the type. */
+  public Future<?> versionKnown(String type) {
+    return versionOf(type) > 1 ? latestVersions.get() : Future.succeededFuture();
+  }
+
+  public void admitWith(Supplier<Future<?>> versions, Function<ActorClass, Future<?>> ofHost) {
+    latestVersions = versions;
     admission = ofHost;
   }
 

@@ -182,6 +182,8 @@ public final class HostedActors implements OnDemandObjects {
       Map<String, TypeSchemas> ofLog) {
     if (partition == 0) {
       schemas.lead(services.journal().current(), ofLog);
+    } else {
+      schemas.mayHaveMissedRecords();
     }
     addTable(partition, services, (ReplayedActors) replayed);
   }

@@ -78,7 +78,7 @@ final class Migrations {
     directory.answer(AskForClass.class, (from, said) -> classHere(said.type, Boolean.TRUE.equals(said.onlyAdmitted)));
     directory.answerAsLeader(AdmitCode.class, partition -> (from, said) -> hasBegun(said.type, said.fingerprint)
         ? Future.succeededFuture(schemas.committed(said.type)) : endUnlessLaterClassRuns(said.type));
-    classes.admitWith(this::admit);
+    classes.admitWith(schemas::whenCurrent, this::admit);
   }
 
   /** Gives the version that the type stores from now on, when all hosts know it. Callable from any thread. */

@@ -67,6 +67,9 @@ final class SchemaRegistry {
   private final Map<String, TypeSchemas> committed = new ConcurrentSkipListMap<>();
   private final AtomicInteger exchanges = new AtomicInteger(); // without an answer so far
   private final AtomicBoolean hasNews = new AtomicBoolean(); // a schema was noted after the latest exchange began
+  private final AtomicInteger elections = new AtomicInteger(); // that this host has won in other partitions than 0
+  private final AtomicInteger electionsCaughtUp = new AtomicInteger(); // those before the latest answered exchange
+  private Future<?> catchingUp = Future.succeededFuture(); // guarded by this
   private volatile LedLog led; // null unless this host leads partition 0
   private boolean hasWarned; // on the core's thread
 
@@ -114,6 +117,27 @@ final class SchemaRegistry {
     return clock.atMost(LONGEST_WAIT_MS, exchange());
   }
 
+  /** This host begins to lead another partition than 0. It may have been cut off while a rollback began. */
+  void mayHaveMissedRecords() {
+    elections.incrementAndGet();
+  }
+
+  /** Completes when this host has the records that the cluster had at its latest election. */
+  Future<?> whenCurrent() {
+    return electionsCaughtUp.get() == elections.get() ? Future.succeededFuture()
+        : catchUp().transform(answer -> answer.succeeded() ? whenCurrent()
+            : Future.failedFuture(new HoldfastException.Unavailable("the call had no effect, because this host cannot "
+                + "learn whether its type is rolled back (" + answer.cause().getMessage() + "); try again when "
+                + "partition 0 has a leader")));
+  }
+
+  private synchronized Future<?> catchUp() {
+    if (catchingUp.isComplete()) {
+      catchingUp = exchange();
+    }
+    return catchingUp;
+  }
+
   /** Answers with what this host knows if the leader does not answer soon. */
   Future<ActorSchemas> of(String name) {
     return refresh().map(current -> new ActorSchemas(
@@ -142,11 +166,13 @@ final class SchemaRegistry {
     classes.schemas().forEachUnstored((name, schema) -> unstored.add(new NewSchema(name, schema.toValue())));
     unstored.removeIf(own -> !canTravel(own.schema));
     exchanges.incrementAndGet();
+    int won = elections.get();
     return clock.ask(() -> directory.askLeader(0, new ExchangeSchemas(new DictValue(revisions), unstored)))
         .andThen(answer -> {
           exchanges.decrementAndGet();
           if (answer.succeeded()) {
             answer.result().forEach(this::adopt);
+            electionsCaughtUp.accumulateAndGet(won, Math::max);
           }
           if (hasNews.get()) {
             look();

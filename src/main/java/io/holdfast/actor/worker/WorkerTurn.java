@@ -117,6 +117,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private Map<String, List<EntryAhead>> ahead = Map.of(); // this and the rest: on the loop of the actor
   private PromisedCall attempt; // null while entries are read ahead
   private long storedVersion; // of its type, when the attempt began
+  private volatile boolean knewVersion; // when that was read
   private Clock.Timer deadline; // null unless the pool does not know the deadline of the call
   private long pauses;
   private long nextLookMs;
@@ -271,6 +272,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private void send() {
     if (!result.future().isComplete()) {
+      knewVersion = home.classes().versionKnown(type).succeeded();
       storedVersion = home.classes().storedVersion(type);
       List<Value> names = activation.cause().isTriedAgain() ? ParameterNames.of(call.arguments()) : null;
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
@@ -429,9 +431,12 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     }
   }
 
-  /** A rollback has ended since the attempt began. Or one has begun, whose search may have missed this new actor. */
+  /**
+   * A rollback has ended since the attempt began. Or one has begun, whose search may have missed this new actor. Or
+   * this host may have missed one.
+   */
   private boolean isForAnotherVersion(ActorOutcome<?> outcome) {
-    return storedVersion != home.classes().storedVersion(type)
+    return !knewVersion && outcome.effects().isPresent() || storedVersion != home.classes().storedVersion(type)
         && (storedVersion > 0 || outcome.effects().isPresent() && effects.hasNoState());
   }
 
