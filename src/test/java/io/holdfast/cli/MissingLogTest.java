@@ -18,7 +18,6 @@ import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.Directories;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.value.IntValue;
@@ -298,17 +297,16 @@ class MissingLogTest {
 
   @ParameterizedTest
   @EnumSource
-  void aKillBetweenTwoSegmentsStillStartsWithAWarningIfNothingProvesIt(Origin origin) throws IOException {
+  void aKillBetweenTwoSegmentsStillStartsIfTheMarkProvesIt(Origin origin) throws IOException {
     SegmentFile last = segmentsOf(origin).get(RUNS - 1);
     SegmentFile.Scan scan = last.scan(entry -> { });
     LogFiles.truncate(last.path(), scan.end());
     Files.move(last.path(), last.path().resolveSibling(SegmentFile.closedName(last.first(), scan.lastIndex())));
-    succeeded(run("check"));
-    try (LogLines logged = new LogLines("io.holdfast.journal.files.MissingEnd")) {
-      assertThat(value()).isEqualTo(RUNS * CALLS);
-      assertThat(logged.messages().stream().filter(line -> line.contains(directory.toString())))
-          .hasSize(origin == Origin.RELEASED ? 1 : 0);
+    if (origin == Origin.RELEASED) { // nothing shows that no segment has followed
+      acceptTheLoss();
     }
+    succeeded(run("check"));
+    assertThat(value()).isEqualTo(RUNS * CALLS);
   }
 
   /** Its {@code journal recover} copied the log, cut it, and changed no other file. */

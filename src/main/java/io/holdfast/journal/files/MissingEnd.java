@@ -9,20 +9,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notices that the log of a single voter has lost its end. Such a log looks intact, and no other host can complete it.
  * But other files name entries that it once had: the {@link EndMark}, the checkpoint, the snapshot and the file of the
  * voters. Versions up to 0.7 wrote no mark.
  *
- * <p>A closed segment without a successor proves nothing, because a kill between two segments leaves that too.
+ * <p>A closed segment without a successor proves nothing, because a kill between two segments leaves that too. So
+ * if there is no mark, the operator has to decide.
  */
 @ApiStatus.Internal
 public final class MissingEnd {
-  private static final Logger log = LoggerFactory.getLogger(MissingEnd.class);
-
   /** A file that names a committed entry. */
   private record Witness(String name, TermIndex entry) {
   }
@@ -54,12 +51,6 @@ public final class MissingEnd {
     if (loss.isPresent()) {
       throw RecoverAdvice.refusal(files, loss.get());
     }
-    SegmentFile last = lastSegment();
-    if (last != null && !last.isOpen() && isOnlyCopy() && EndMark.read(files.directory()).isEmpty()) {
-      log.warn("the log ends with the closed segment {}. That is expected if the host was killed while it began a "
-          + "segment, or after 'holdfast journal recover'. Otherwise the next segment is missing, and acknowledged "
-          + "changes are lost: stop this host, and restore a backup", last.path());
-    }
   }
 
   /** Describes the loss. Empty also if the last segment is damaged, because reading the log reports that. */
@@ -69,9 +60,18 @@ public final class MissingEnd {
     }
     SegmentFile last = lastSegment();
     long end = last == null ? -1 : last.isOpen() ? last.read(entry -> { }) : last.last();
-    return witnessBeyond(end, last).map(witness -> "the log in " + files.directory() + " has lost its end: "
-        + (last == null ? "it has no segment" : "it stops after entry " + end) + ", but " + witness.name
-        + " shows that entry " + witness.entry.getIndex() + " was committed");
+    Optional<String> proven = witnessBeyond(end, last).map(witness -> "the log in " + files.directory()
+        + " has lost its end: " + (last == null ? "it has no segment" : "it stops after entry " + end) + ", but "
+        + witness.name + " shows that entry " + witness.entry.getIndex() + " was committed");
+    return proven.isPresent() || !mayHaveSuccessor(last) ? proven : Optional.of("the log in " + files.directory()
+        + " may have lost its end: it stops with the closed segment " + last.path().getFileName() + ", and has no file "
+        + "last-entry. Nothing is lost only if the host was killed while it began the next segment");
+  }
+
+  private boolean mayHaveSuccessor(SegmentFile last) throws IOException {
+    return last != null && !last.isOpen() && EndMark.read(files.directory()).isEmpty()
+        && Leftovers.beforeCuts(files.journal()).isEmpty() && !files.hasDamagedEnd()
+        && isAlone(new VoterFiles(files).latestVoters());
   }
 
   private SegmentFile lastSegment() throws IOException {
