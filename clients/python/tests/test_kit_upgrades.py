@@ -59,7 +59,7 @@ class KitUpgradesTest(DeployingCase):
         report = kit.preflight(second)
         self.assertCountEqual(["1 reminder", "2 messages", "1 failed message", "1 continuation", "1 task"],
                               re.findall("caution: (.*) may be misread", str(report)))
-        self.assertEqual((True, 5), (report.is_clean(), report.cautions))
+        self.assertEqual((False, 5), (report.is_clean(), report.cautions))
         self.assertEqual(0, kit.preflight(second, accept=["dues.due@2", "dues.collect@2"]).cautions)
 
     def test_an_operation_that_came_with_the_new_unit_gets_no_caution(self) -> None:

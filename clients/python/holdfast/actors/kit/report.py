@@ -37,8 +37,8 @@ class PreflightReport(NamedTuple):
     cautions: int = 0
 
     def is_clean(self) -> bool:
-        """Whether there is neither a problem nor a warning."""
-        return not self.problems and not self.warnings
+        """Whether there is no problem, warning or caution."""
+        return not (self.problems or self.warnings or self.cautions)
 
     def __str__(self) -> str:
         return "\n".join(self.lines)

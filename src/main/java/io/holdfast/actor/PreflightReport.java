@@ -10,12 +10,12 @@ import java.util.List;
  * @param lines of the text, whose wording may change
  */
 public record PreflightReport(int problems, int warnings, List<String> lines) {
-  /** Returns true if there is neither a problem nor a warning. */
+  /** Returns true if there is no problem, warning or caution, so that the command would pass. */
   public boolean isClean() {
-    return problems == 0 && warnings == 0;
+    return problems == 0 && warnings == 0 && cautions() == 0;
   }
 
-  /** Counts the findings that a right class often has, too. They do not affect {@link #isClean}. */
+  /** Counts the findings that a right class often has, too. */
   public int cautions() {
     return (int) lines.stream().filter(line -> line.matches("\\S+: caution: .*")).count();
   }

@@ -198,7 +198,7 @@ public final class ActorPlan {
             "later changes by ") + String.join(", ", lost.stream().map(ActorChange::operation).distinct().toList())));
     return parts.values().stream().flatMap(part -> part.refusal().stream()).findFirst().or(() ->
         Stream.concat(losses, shortfalls().stream()).filter(any -> choice.safe())
-            .reduce((one, other) -> one + "; " + other));
+            .reduce((one, other) -> one + "; " + other).map(why -> why + "; --force reverts it anyway"));
   }
 
   public List<String> difference() {

@@ -118,7 +118,7 @@ class KitUpgradesTest {
       for (String calls : List.of("1 reminder", "2 messages", "1 failed message", "1 continuation", "1 task")) {
         assertThat(report.toString()).contains("caution: " + calls + " may be misread");
       }
-      assertThat(report.isClean()).isTrue();
+      assertThat(report.isClean()).isFalse();
       assertThat(report.cautions()).isEqualTo(5);
       assertThat(kit.preflight(next, "dues.due@2", "dues.collect@2").cautions()).isZero();
     }

@@ -95,7 +95,7 @@ class ActorPartsTest {
       case EDIT -> host.run("state dossier/1 --set text=STATE-edited")
           + host.run("state dossier/1 --entries fees --key 1 --set text=ENTRIES-edited");
       case MIGRATE -> host.run("migrate dossier/");
-      case REVERT -> host.run("revert dossier/1 --yes --time " + between);
+      case REVERT -> host.run("revert dossier/1 --force --yes --time " + between);
       case ERASE -> host.run("state dossier/1 --delete") + host.run("erase");
       case RESTORE -> host.restore("archive");
       case HISTORY -> host.run("history dossier/1 --all");

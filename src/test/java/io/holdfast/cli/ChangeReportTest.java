@@ -172,9 +172,10 @@ class ChangeReportTest {
     releases.run(2);
     for (ChangeCase each : cases.stream().filter(each -> !each.lines().contains("no dry run")).toList()) {
       Ended dry = CommandRun.run(directory, PreflightHost.environment(), "migrate", "--at", host.address, "--dry-run",
-          "--fail-on-warnings", "--accept", ACCEPTED, each.name());
+          "--accept", ACCEPTED, each.name());
       assertThat(dry.out()).as("%s", dry.err()).isEqualTo(each.report());
-      assertThat(dry.code()).isEqualTo(Math.min(1, count(each, "problem") + count(each, "warning")));
+      assertThat(dry.code()).isEqualTo(Math.min(1, count(each, "problem") + count(each, "warning")
+          + count(each, "caution")));
     }
     assertThat(await(host.objects.host().actorStates("right/", List.of(), "", 2))).isEqualTo(before);
   }

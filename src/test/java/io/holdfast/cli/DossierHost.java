@@ -107,6 +107,7 @@ final class DossierHost {
     String said = runAlone("backup restore " + archive + " --data restored/data");
     stop();
     host = new PreflightHost(directory.resolve("restored"), new JsonObject());
+    run("resume all");
     return said;
   }
 

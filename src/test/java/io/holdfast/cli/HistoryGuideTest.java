@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lane:commands") @Tag("undo")
 class HistoryGuideTest {
   private static final String REVERT =
-      "revert account/ --time 2026-12-30T09:04Z --changed-by charge_fee --archive backups";
+      "revert account/ --time 2026-12-30T09:04Z --changed-by charge_fee --archive backups --force";
   private static final int ACCOUNTS = 200;
   private static final Map<Integer, String> LINES = Map.of(0, "rent", 1, "rent");
 

@@ -41,7 +41,7 @@ class MigrateCommandTest {
   }
 
   @Test
-  void aTypeGoesForwardsAndBackAndAnActorThatFailsIsReported() throws Exception {
+  void aTypeGoesForwardsAndBackOnceEveryActorCanBeConverted() throws Exception {
     Future.all(IntStream.range(0, 1_010).mapToObj(key -> savings(key).book(0, key == 1 ? 600 : 0, 3)).toList()).await();
     savings(1).book(600, 1, Savings.NO_UPGRADE).await();
     String second = host.vertx().deployVerticle(Actors.of(SecondSavings.class)).await();
@@ -54,10 +54,12 @@ class MigrateCommandTest {
 
     assertThat(said(1, host.run("migrate savings/ --dry-run"))).contains("1,010 states and 600 entries fit",
         "1 entry would be declined (savings/1 lines[600])");
-    assertThat(said(1, host.run("migrate savings/"))).contains("savings/1: the entry 600", "1009 of 1010 actors");
+    assertThat(said(1, host.run("migrate savings/"))).contains("1 entry would be declined", "has not begun");
+    assertThat(versionOf(2)).isOne();
     assertThat(said(0, host.run("state savings/1 --entries lines --key 600 --set euros=7")))
         .isEqualTo("{\"key\":600,\"version\":2,\"value\":{\"cents\":700}}");
-    assertThat(said(0, host.run("migrate savings/ --json"))).contains("\"states_changed\":0,\"entries_changed\":600");
+    assertThat(said(0, host.run("migrate savings/ --json")))
+        .contains("\"states_changed\":1009,\"entries_changed\":600");
 
     assertThat(said(0, host.run("migrate savings/ --to 1"))).contains("States stored anew: 1010; entries: 601.");
     savings(2).book(0, 1, 1).await();
@@ -97,30 +99,22 @@ class MigrateCommandTest {
   }
 
   @Test
-  void aWarningFailsOnlyIfAskedAndNotAccepted() throws Exception {
+  void aWarningFailsUnlessItIsAccepted() throws Exception {
     savings(2).book(0, 0, Savings.NO_DOWNGRADE).compose(booked -> savings(1).book(0, 0, 3)).await();
     String preflight = "preflight --actors " + SecondSavings.class.getName();
 
-    assertThat(said(0, host.run(preflight))).contains("savings/2").endsWith("Found no problems and 2 warnings.");
-    said(1, host.run(preflight + " --fail-on-warnings"));
-    said(0, host.run(preflight + " --fail-on-warnings --accept savings.state@2 --accept savings.euros@2"));
+    assertThat(said(1, host.run(preflight))).contains("savings/2").endsWith("Found no problems and 2 warnings.");
+    said(0, host.run(preflight + " --accept savings.state@2 --accept savings.euros@2"));
   }
 
   @Test
-  void aWarningCanKeepAMigrationFromBeginning() throws Exception {
+  void aWarningKeepsAMigrationFromBeginning() throws Exception {
     raiseLockersWithoutAnUpgradeOfEntries();
-    String migrate = "migrate locker/ --fail-on-warnings";
+    String migrate = "migrate locker/";
     assertThat(said(1, host.run(migrate))).contains("have no upgrade", "has not begun");
-    assertThat(said(2, host.run("migrate locker/ --accept locker.other@2"))).contains("add --fail-on-cautions");
+    assertThat(said(1, host.run(migrate + " --fail-on-warnings --accept locker.other@2"))).contains("has not begun");
     assertThat(host.run(migrate + " --accept locker.log@2 --json").out()).singleElement().asString()
         .contains("\"states_changed\":1,\"entries_changed\":1");
-  }
-
-  @Test
-  void aPlainMigrationNamesTheEntriesThatItHasNotConverted() throws Exception {
-    raiseLockersWithoutAnUpgradeOfEntries();
-    assertThat(said(0, host.run("migrate locker/"))).contains("warning: the entries 'log' have no upgrade");
-    assertThat(said(0, host.run("migrate locker/"))).doesNotContain("warning");
   }
 
   private void raiseLockersWithoutAnUpgradeOfEntries() {

@@ -64,7 +64,7 @@ class PauseCommandsTest {
       await(host.connect("shop").actor(Sleeper.class, "1").begin());
       said(0, host.run("backup run archive --once"));
     }
-    assertThat(offline(0, "backup restore archive --data new --paused")).contains("resume all", "resume sleeper/");
+    assertThat(offline(0, "backup restore archive --data new")).contains("resume all", "resume sleeper/");
     try (AnasHost host = start("new")) {
       SharedObjects objects = host.connect("shop");
       await(objects.counter("runs").get());
@@ -93,8 +93,10 @@ class PauseCommandsTest {
     assertThat(offline(2, "journal import export --data full")).contains("at most 100 names");
     lines.remove(lines.size() - 2);
     Files.write(directory.resolve("export"), lines);
-    offline(0, "journal import export --data full");
+    assertThat(offline(0, "journal import export --data moved --keep-numbers")).doesNotContain("resume all");
+    assertThat(offline(0, "journal import export --data full")).contains("resume all");
     try (AnasHost host = start("full")) {
+      said(0, host.run("resume all"));
       assertThat(said(1, host.run("pause chores"))).contains("at most 100 names");
       said(0, host.run("pause all"));
     }

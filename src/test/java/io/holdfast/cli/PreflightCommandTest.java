@@ -111,7 +111,7 @@ class PreflightCommandTest {
   }
 
   @Test
-  void cautionsAboutSchedulesAndRenamedEntriesFailOnlyOnRequest() throws Exception {
+  void cautionsAboutSchedulesAndRenamedEntriesFailUnlessTheyAreAccepted() throws Exception {
     await(host.vertx.deployVerticle(Actors.of(Dues.DuesInEuros.class)));
     await(host.objects.call("dues/1", "due", 30));
     await(host.objects.host().create("schedule", Optional.of("plans"), DictValue.of()));
@@ -119,15 +119,15 @@ class PreflightCommandTest {
     String code = "--actors=" + Dues.DuesAsRevenue.class.getName();
     String renamed = "dues: caution: 1 entry may be misread (dues/1 months['may'])";
 
-    assertThat(succeeded(host.preflight(directory, code, "--stored-only", "--fail-on-warnings")).out().toString())
+    Ended cautious = host.preflight(directory, code, "--stored-only");
+    assertThat(cautious.out().toString())
         .contains(renamed, "dues: caution: 1 scheduled call may be misread (plans job yearly)", "Check 2 cautions.");
-    assertThat(host.preflight(directory, code, "--stored-only", "--fail-on-cautions").code()).isEqualTo(1);
+    assertThat(cautious.code()).isEqualTo(1);
     succeeded(host.preflight(directory, code, "--stored-only", "--fail-on-cautions", "--accept=dues.due@2",
         "--accept=dues.months@2"));
 
     await(host.vertx.deployVerticle(Actors.of(Dues.DuesAsRevenue.class)));
-    Ended migration = CommandRun.run(directory, TestHost.WITH_KEY, "migrate", "--at", host.address, "dues/",
-        "--fail-on-cautions");
+    Ended migration = CommandRun.run(directory, TestHost.WITH_KEY, "migrate", "--at", host.address, "dues/");
     assertThat(migration.out()).anyMatch(line -> line.startsWith(renamed));
     assertThat(migration.code()).isEqualTo(1);
   }

@@ -183,7 +183,7 @@ class PreflightObjectsTest {
   void eachFindingHasItsSeverityAndExitCode(String severity, String says, SharedVerticle changed) throws Exception {
     Ended ended = preflight(vertx -> List.of(changed), "--json");
 
-    assertThat(ended.code()).as("%s", ended).isEqualTo(severity.equals("stuck") ? 1 : 0);
+    assertThat(ended.code()).as("%s", ended).isEqualTo(severity.matches("stuck|warning") ? 1 : 0);
     assertThat(new JsonObject(ended.out().get(0)).getJsonArray("findings")).singleElement()
         .isInstanceOfSatisfying(JsonObject.class, finding -> {
           assertThat(finding.getString("type")).isEqualTo(changed.recipe().orElseThrow().name());
@@ -216,18 +216,17 @@ class PreflightObjectsTest {
   }
 
   @Test
-  void eachWarningCanFailTheCommandOrBeAccepted() throws Exception {
+  void eachWarningFailsTheCommandUnlessItIsAccepted() throws Exception {
     Function<Vertx, List<?>> changed = vertx -> List.of(SharedVerticle.durable("bob", Reduced.class, Reduced::new),
         SharedVerticle.singleton("tally", Employee.class, Employee::new),
         SharedVerticle.durable("plain", Employee.class, Employee::new));
-    Ended warned = preflight(changed, "--fail-on-warnings");
+    Ended warned = preflight(changed);
     assertThat(warned.code()).isEqualTo(1);
     assertThat(warned.out()).endsWith("Found no problems and 3 warnings.");
 
     Stream<String> advice = warned.out().stream().filter(line -> line.contains("--accept "))
         .flatMap(line -> Stream.of(line.substring(line.indexOf("--accept ")).split(" ")));
-    assertThat(succeeded(preflight(changed, Stream.concat(advice, Stream.of("--fail-on-warnings"))
-        .toArray(String[]::new))).out()).endsWith("Found no problems.");
+    assertThat(succeeded(preflight(changed, advice.toArray(String[]::new))).out()).endsWith("Found no problems.");
   }
 
   @Test

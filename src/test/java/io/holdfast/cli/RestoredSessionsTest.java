@@ -96,6 +96,7 @@ class RestoredSessionsTest {
 
   private void start(String data, int at) {
     host = KeptHost.start(directory.resolve(data)).make("pool", "workers");
+    host.call("", "set_paused", "all", false);
     bridge = await(Bridge.start(host.host(), new BridgeOptions(KEY.getBytes(UTF_8)).setAddress("127.0.0.1", at)),
         "a bridge");
     port = bridge.port();
@@ -245,6 +246,7 @@ class RestoredSessionsTest {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     try (TestHost cluster = new TestHost(directory, List.of("--data", "new", "--cluster", ClusterOfHosts.freeAddress(),
         "--cluster-secret-file", "secret")).start()) {
+      cluster.call("", "set_paused", "all", "false");
       for (String tag : tags) {
         assertThat(cluster.call(tag + "lock", "acquire", "wait=30000")).isEqualTo("true");
         assertThat(cluster.call(tag + "jobs", "get")).isEqualTo("7");

@@ -195,7 +195,7 @@ class RevertCommandTest {
     keyed(1, "sends", "read, tell 2");
     await(2, Objects::nonNull);
     String damaged = HistoryCommandTest.now();
-    assertThat(run(0, "revert locker/1 --yes --time " + time)).contains("1 key marked as undone; 2 keys freed",
+    assertThat(run(0, "revert locker/1 --force --yes --time " + time)).contains("1 key marked as undone; 2 keys freed",
         "  not whole: the message locker/2.good is not taken back", "locker/1 is not whole", "Not whole: 1.");
 
     assertThat(keyed(1, "early", "read")).isEqualTo(1);
@@ -205,12 +205,12 @@ class RevertCommandTest {
     keyed(1, "again", "read");
     assertThat(site(1).readings()).isEqualTo(2);
 
-    run(0, "revert locker/1 --yes --time " + damaged);
+    run(0, "revert locker/1 --force --yes --time " + damaged);
     assertThat(List.of(keyed(1, "again", "read"), keyed(1, "own", "read"), keyed(1, "sends", "read, tell 2")))
         .containsExactly(2L, 3L, 4L);
     assertThat(site(1).readings()).isEqualTo(4);
 
-    run(0, "revert locker/1 --yes --time " + time);
+    run(0, "revert locker/1 --force --yes --time " + time);
     assertThat(run(0, "free-keys locker/ --undone")).contains("Freed 1 key.");
     assertThat(keyed(1, "sends", "read, tell 2")).isEqualTo(2);
   }
@@ -228,7 +228,7 @@ class RevertCommandTest {
     assertThat(run(0, "history locker/3 --all")).contains("reminder bill cancelled");
     assertThat(run(0, "history locker/3")).doesNotContain("bad");
 
-    assertThat(revert(0, "--changed-by bad --safe")).contains("reminder purge cancelled", "Reverted 4 of 4");
+    assertThat(revert(0, "--changed-by bad")).contains("reminder purge cancelled", "Reverted 4 of 4");
     assertThat(List.of(reminders(1), reminders(2), reminders(3), reminders(4))).isEqualTo(before);
     assertThat(revert(0, "--changed-by bad")).contains("No actor would change");
   }
@@ -242,11 +242,11 @@ class RevertCommandTest {
     Map<String, Object> next = reminders(1);
     bad(1, "delete");
 
-    assertThat(revert(1, "--safe")).contains("locker/1 is skipped: ", "its reminder bill has run since");
-    assertThat(revert(0, "")).contains("Not whole: 1.");
+    assertThat(revert(1, "")).contains("locker/1 is skipped: ", "its reminder bill has run since");
+    assertThat(revert(0, "--force")).contains("Not whole: 1.");
     assertThat(reminders(1)).isEqualTo(next).hasSize(1);
     assertThat(charges).hasSize(1);
-    revert(0, "--rerun");
+    revert(0, "--rerun --force");
     await(1, site -> site.status().equals("paid5"));
     assertThat(charges).hasSize(2);
   }
@@ -260,7 +260,7 @@ class RevertCommandTest {
     bad(2, "city Be, read, remind bill" + HOUR);
 
     assertThat(revert(0, FAULTY + "--only reminder:bill --only log")).contains("No actor would change");
-    assertThat(revert(1, FAULTY + "--only city")).contains("locker/2 is skipped: a faulty change has made it");
+    assertThat(revert(1, FAULTY + "--only city --force")).contains("locker/2 is skipped: a faulty change has made it");
     assertThatThrownBy(() -> keyed(1, "move", "city Zug, read")).hasMessageContaining("free-keys");
   }
 
@@ -269,7 +269,7 @@ class RevertCommandTest {
     IntStream.rangeClosed(1, 3).forEach(key -> good(key, "city Bern, remind bill" + HOUR));
     IntStream.of(1, 2).forEach(key -> bad(key, "cancel bill"));
     good(1, "status closed, cancel bill");
-    String options = FAULTY + "--only reminder:bill --safe";
+    String options = FAULTY + "--only reminder:bill";
     assertThat(revert(0, options + " --dry-run")).contains("'good' has run on locker/1 while a reminder was missing");
 
     good(3, "status closed, cancel bill");
@@ -286,17 +286,17 @@ class RevertCommandTest {
     bad(1, "delete");
     bad(1, "read");
 
-    assertThat(revert(0, FAULTY + "--only city --dry-run")).contains("not whole: ", "made it anew");
-    assertThat(revert(1, FAULTY + "--only reminder:bill --safe")).contains("locker/1 is skipped");
-    assertThat(revert(0, FAULTY + "--deleted")).contains("Reverted 1 of 1");
+    assertThat(revert(0, FAULTY + "--only city --force --dry-run")).contains("not whole: ", "made it anew");
+    assertThat(revert(1, FAULTY + "--only reminder:bill")).contains("locker/1 is skipped");
+    assertThat(revert(0, FAULTY + "--deleted --force")).contains("Reverted 1 of 1");
     good(1, "read");
     assertThat(revert(0, FAULTY + "--deleted")).contains("No actor would change");
 
     bad(1, "city Be");
     bad(1, "delete");
     good(1, "read");
-    revert(0, FAULTY + "--deleted");
-    assertThat(revert(0, FAULTY + "--only city --safe")).contains("0 later changes", "Reverted 1 of 1");
+    revert(0, FAULTY + "--deleted --force");
+    assertThat(revert(0, FAULTY + "--only city")).contains("0 later changes", "Reverted 1 of 1");
     assertThat(site(1)).isEqualTo(new Locker.Site("Bern", 2, 300, ""));
   }
 
@@ -344,9 +344,10 @@ class RevertCommandTest {
     bad(1, "city Be, cancel bill, remind purge" + HOUR);
     String command = "revert locker/1 --yes --time " + time;
 
-    assertThat(host.runAsAna(command + " --safe").toString()).contains("has failed", "may not call 'due'");
+    assertThat(host.runAsAna(command).toString()).contains("has failed", "may not call 'due'");
     assertThat(site(1).city()).isEqualTo("Be");
-    assertThat(host.runAsAna(command).toString()).contains("exit code 0", "is not whole", "may not call 'due'");
+    assertThat(host.runAsAna(command + " --force").toString())
+        .contains("exit code 0", "is not whole", "may not call 'due'");
     assertThat(site(1).city()).isEqualTo("Bern");
     assertThat(reminders(1)).isEmpty();
     revert(0, "--only reminder:*");
@@ -382,7 +383,7 @@ class RevertCommandTest {
     bank.complete(5L);
     keyed(1, "order", "city Bern, remind bill 1 charge");
     await(1, site -> site.status().equals("paid5"));
-    revert(0, "");
+    revert(0, "--force");
     assertThatThrownBy(() -> keyed(1, "order", "city Bern, remind bill 1 charge")).hasMessageContaining("free-keys");
   }
 
@@ -394,10 +395,10 @@ class RevertCommandTest {
     bank.complete(7L);
     await(1, site -> site.status().equals("paid7"));
 
-    assertThat(revert(0, "")).contains("locker/1 is not whole: its earlier state waits for the task",
+    assertThat(revert(0, "--force")).contains("locker/1 is not whole: its earlier state waits for the task",
         "locker/2 is not whole: the task", "was dropped");
     assertThat(site(1).status()).isEqualTo("charging");
-    revert(0, "--rerun");
+    revert(0, "--rerun --force");
     await(1, site -> site.status().equals("paid7"));
     assertThat(charges).containsOnlyOnce("1");
   }
@@ -472,7 +473,7 @@ class RevertCommandTest {
     bad(1, "city Be");
     AtomicLong answers = new AtomicLong();
     AutoCloseable customers = traffic(answers, 1, 1);
-    List<String> lines = host.run("revert locker/ --yes --json " + FAULTY + "--time " + time).out();
+    List<String> lines = host.run("revert locker/ --force --yes --json " + FAULTY + "--time " + time).out();
     customers.close();
 
     assertThat(site(1).city()).isEqualTo("Bern");
@@ -495,7 +496,7 @@ class RevertCommandTest {
     bad(3, "fee 9, wipe");
     good(3, "read");
 
-    assertThat(revert(1, FAULTY + "--only fee --only log --safe")).contains("fee 900 -> 300", "Reverted 3 of 3",
+    assertThat(revert(1, FAULTY + "--only fee --only log")).contains("fee 900 -> 300", "Reverted 3 of 3",
         "locker/4 is skipped: it is deleted");
     assertThat(revert(0, FAULTY + "--deleted")).contains("Reverted 1 of 1");
     assertThat(IntStream.rangeClosed(1, 4).mapToObj(key -> site(key).fee())).containsOnly(300L);
@@ -516,10 +517,10 @@ class RevertCommandTest {
     good(3, "read");
     replaceLog();
 
-    assertThat(revert(1, "--archive early --safe")).contains("locker/1 is skipped: ", "brings erased data back",
+    assertThat(revert(1, "--archive early")).contains("locker/1 is skipped: ", "brings erased data back",
         "locker/3 is skipped: it has changed since the end of the archive", "Reverted 1 of 1");
     assertThat(site(1)).isNull();
-    assertThat(revert(0, "--archive archive")).contains("locker/1 is not whole", "Reverted 2 of 2");
+    assertThat(revert(0, "--archive archive --force")).contains("locker/1 is not whole", "Reverted 2 of 2");
     assertThat(keyed(1, "event", "read")).isEqualTo(site(1).readings()).isEqualTo(1);
   }
 

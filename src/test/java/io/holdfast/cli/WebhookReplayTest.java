@@ -86,7 +86,7 @@ class WebhookReplayTest {
       said(0, host.run("resume all"));
       until("both tasks have run", () -> taskIds.size() == 2);
     }
-    offline(restore + " --data new --paused");
+    offline(restore + " --data new");
     try (AnasHost host = start("new", DAY_MS)) {
       assertThat(deliver(host, "early")).isEqualTo("1");
       assertThat(said(0, host.run("state hook/1"))).contains("{\"events\":1}");

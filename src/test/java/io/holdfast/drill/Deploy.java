@@ -31,7 +31,7 @@ final class Deploy implements Act {
 
   /** The calls keep their unit, so the operator accepts that caution, for the calls that happen to be waiting. */
   private static void preflight(Operator operator, String arguments) throws Exception {
-    Ended ended = operator.attempt("preflight @production --fail-on-cautions " + arguments);
+    Ended ended = operator.attempt("preflight @production " + arguments);
     if (ended.code() != 0) {
       Matcher caution = UNIT_OF_A_CALL.matcher(ended.toString());
       assertThat(caution.find()).as("%s", ended).isTrue();

@@ -35,7 +35,7 @@ final class Restore implements Act {
     drill.hosts.killAll();
     drill.operator.killAll();
     String into = "restored-" + drill.copies.size();
-    drill.operator.run(copy.restore() + " --paused --hosts 3 --data " + into);
+    drill.operator.run(copy.restore() + " --hosts 3 --data " + into);
     int number = 0;
     for (TestHost host : drill.hosts.all()) {
       WorkDirectory.deleteAll(host.data());

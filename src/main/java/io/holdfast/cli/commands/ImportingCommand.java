@@ -28,7 +28,7 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
   private Integer hosts;
 
   @Option(names = "--paused", description = "The new hosts run no reminder, task or schedule until 'holdfast resume "
-      + "all', so that you can first compare the data with the outside world.")
+      + "all'. This is the default, except with --keep-numbers.")
   private boolean paused;
 
   /** An export. With partitions, it is read twice. */
@@ -81,7 +81,7 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
       EndLine end;
       try (InputStream in = export.fromStart()) {
         reader = new JournalImport(types, new ExportReader(in), wallMs);
-        if (paused) {
+        if (paused || wallMs.isPresent()) { // what is due in an old export may have run since
           reader.pauseAll(System.currentTimeMillis());
         }
         end = reader.run(into, layout);

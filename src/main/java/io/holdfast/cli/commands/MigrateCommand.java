@@ -8,9 +8,7 @@ import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ActorUse;
-import io.holdfast.schema.ClassSchema;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
@@ -19,7 +17,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +28,12 @@ import picocli.CommandLine.Parameters;
     description = {
       "Store all states and entries of a type of actors in the version of its class.",
       "The running class converts them while the actors serve. You can interrupt the command, and repeat it.",
-      "With --fail-on-cautions, it makes a dry run first, and begins only if that passes."
+      "It makes a dry run first, and begins only if that finds no problem, warning or caution."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast migrate order/ --dry-run",
-      "  holdfast migrate order/ --fail-on-cautions",
+      "  holdfast migrate order/",
       "  holdfast migrate order/ --to 1",
       "",
       "Exit codes: 0 all actors are converted; 1 some could not be converted, or the host refused; 2 bad usage; 3 no "
@@ -59,7 +56,7 @@ public final class MigrateCommand implements CliCommand {
   private Long to;
 
   @Option(names = "--dry-run", description = "Store nothing, and print which fields would change, as preflight does. "
-      + "Exits with 1 if it finds a problem.")
+      + "Exits with 1 if the migration would not begin.")
   private boolean dryRun;
 
   @Mixin
@@ -72,16 +69,11 @@ public final class MigrateCommand implements CliCommand {
       throw UsageException.of("TYPE/", actors, "a migration converts all actors of a type; give one such as order/");
     } else if (to != null && to < 1) {
       throw UsageException.of("--to", to, "give a version of 1 or more");
-    } else if (!dryRun && reporting.onlyAccept()) {
-      throw new UsageException("migrate: --accept alone would let other warnings pass, too; add --fail-on-cautions");
-    } else if (dryRun || reporting.areGiven()) {
-      Findings report = reporting.newReport();
-      return client.converse(terminal, (vertx, objects) -> tryOut(terminal, vertx, objects.host(), type, report)
-          .compose(code -> dryRun ? Future.succeededFuture(code)
-              : code == ExitCode.OK ? migrate(terminal, vertx, objects.host(), type) : notBegun(terminal, code)));
     }
-    return client.converse(terminal, (vertx, objects) -> check(terminal, vertx, objects.host(), type)
-        .compose(checked -> migrate(terminal, vertx, objects.host(), type)));
+    Findings report = reporting.newReport();
+    return client.converse(terminal, (vertx, objects) -> tryOut(terminal, vertx, objects.host(), type, report)
+        .compose(code -> dryRun ? Future.succeededFuture(code)
+            : code == ExitCode.OK ? migrate(terminal, vertx, objects.host(), type) : notBegun(terminal, code)));
   }
 
   private Future<Integer> migrate(Terminal terminal, Vertx vertx, HostOperations host, String type) {
@@ -95,32 +87,16 @@ public final class MigrateCommand implements CliCommand {
         if (over.failed() && !client.json()) {
           terminal.say("the migration to version " + version + " is incomplete; repeat the command to finish it");
         }
-      }).compose(counts -> warnOfUnconverted(terminal, host, counts).map(told -> report(terminal, counts)));
+      }).map(counts -> report(terminal, counts));
     });
   }
 
   private Future<Integer> notBegun(Terminal terminal, int code) {
     if (!client.json()) {
-      terminal.say("the migration has not begun, because of these findings");
+      terminal.say("the migration has not begun, because of these findings; correct the class or the data, or accept "
+          + "what is meant");
     }
     return Future.succeededFuture(code);
-  }
-
-  /** Comes last, because a Java class tells its entries only with its first instance. Never fails the migration. */
-  private Future<?> warnOfUnconverted(Terminal terminal, HostOperations host, MigrationCounts counts) {
-    if (to != null || counts.entriesChanged() == 0 || reporting.areGiven() || client.json()) {
-      return Future.succeededFuture();
-    }
-    return host.actorSchemas(counts.type()).andThen(known -> Optional.ofNullable(known.result()).stream()
-        .flatMap(MigrateCommand::entriesWithoutUpgrade).forEach(name -> terminal.say("warning: the entries '" + name
-            + "' have no upgrade, so their values count as version " + counts.version() + " without a conversion. "
-            + "With --fail-on-cautions, a migration stops before it does that"))).otherwiseEmpty();
-  }
-
-  private static Stream<String> entriesWithoutUpgrade(ActorSchemas known) {
-    return known.running().map(ClassSchema::parse).stream().flatMap(running -> known.remembered().stream()
-        .map(ClassSchema::parse).filter(old -> old.version() < running.version())
-        .flatMap(old -> old.entries().keySet().stream()).distinct().filter(running::readsAsStored));
   }
 
   private Future<Integer> tryOut(Terminal terminal, Vertx vertx, HostOperations host, String type, Findings report) {
@@ -129,18 +105,6 @@ public final class MigrateCommand implements CliCommand {
     return withProgress(terminal, vertx, host, trial, trial.tryOut(review -> report.add(type, review)))
         .map(done -> client.json() && !dryRun && reporting.passes(report) ? ExitCode.OK // the counts will follow
             : reporting.print(report, client.json(), terminal));
-  }
-
-  private Future<?> check(Terminal terminal, Vertx vertx, HostOperations host, String type) {
-    if (to == null) {
-      return Future.succeededFuture();
-    }
-    TypeMigration trial = new TypeMigration(vertx, host, type, to);
-    return withProgress(terminal, vertx, host, trial, trial.check()).andThen(over -> {
-      if (over.failed() && !client.json()) {
-        terminal.say("the check of the downgrade has failed, so the migration has not begun");
-      }
-    });
   }
 
   private static <T> Future<T> withProgress(Terminal terminal, Vertx vertx, HostOperations host,

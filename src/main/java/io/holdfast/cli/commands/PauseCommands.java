@@ -59,7 +59,7 @@ public abstract class PauseCommands implements CliCommand {
       },
       footerHeading = "%nExamples:%n",
       footer = {
-        "  holdfast resume all             after 'pause all' or 'restore --paused'",
+        "  holdfast resume all             after 'pause all' or a restore",
         "  holdfast resume order/          after 'pause order/'",
         "",
         EXIT_CODES

@@ -47,8 +47,8 @@ import picocli.CommandLine.Parameters;
       "  holdfast preflight --classpath hr-2.jar --factory hr.Main.objects",
       "  holdfast preflight shop      check the actors and tasks of shop.py",
       "",
-      "Exit codes: 0 no problems; 1 problems, or the host refused; 2 bad usage, or code that cannot be loaded; 3 no "
-          + "connection, or access denied."
+      "Exit codes: 0 all is well; 1 problems, warnings or cautions, or the host refused; 2 bad usage, or code that "
+          + "cannot be loaded; 3 no connection, or access denied."
     })
 @ApiStatus.Internal
 public final class PreflightCommand implements CliCommand {

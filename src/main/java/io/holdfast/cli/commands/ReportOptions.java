@@ -10,23 +10,12 @@ import picocli.CommandLine.Option;
 
 /** How {@code preflight} and {@code migrate} treat the warnings of their report. */
 final class ReportOptions {
-  @Option(names = "--fail-on-warnings", description = "Exit with 1 for a warning, too.")
-  private boolean failsOnWarnings;
+  @Option(names = {"--fail-on-warnings", "--fail-on-cautions"}, arity = "0", hidden = true)
+  private boolean[] ignored; // they ask for the default
 
-  @Option(names = "--fail-on-cautions", description = "Exit with 1 for a warning or a caution, too.")
-  private boolean failsOnCautions;
-
-  @Option(names = "--accept", paramLabel = "TYPE.FIELD@N", description = "Do not warn of this field in version N, "
-      + "because its change is meant; repeatable. Each warning has the name to give.")
+  @Option(names = "--accept", paramLabel = "TYPE.FIELD@N", description = "Let a warning or caution about this "
+      + "field in version N pass, because its change is meant; repeatable. Each of them has the name to give.")
   private List<String> accepted = new ArrayList<>();
-
-  boolean areGiven() {
-    return failsOnWarnings || failsOnCautions || !accepted.isEmpty();
-  }
-
-  boolean onlyAccept() {
-    return !failsOnWarnings && !failsOnCautions && !accepted.isEmpty();
-  }
 
   Findings newReport() {
     accepted.stream().filter(each -> !each.matches(".+\\..+@\\d+")).findAny().ifPresent(bad -> {
@@ -42,7 +31,6 @@ final class ReportOptions {
   }
 
   boolean passes(Findings report) {
-    return report.problems() == 0 && !(failsOnWarnings && report.warnings() > 0)
-        && !(failsOnCautions && report.warnings() + report.cautions() > 0);
+    return report.problems() + report.warnings() + report.cautions() == 0;
   }
 }

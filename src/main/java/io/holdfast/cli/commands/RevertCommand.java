@@ -39,14 +39,14 @@ import picocli.CommandLine.Parameters;
 @Command(name = "revert", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Undo changes of actors while they are in use: whole actors, also deleted ones, or chosen fields.",
-      "It shows what it would change, which changes would be lost and which actors would not be whole, and asks. It "
-          + "covers reminders and idempotency keys, and takes back no message or task."
+      "It shows what it would change, and asks. It skips the actors that would not be whole, or would lose a change "
+          + "that is not faulty. It covers reminders and idempotency keys, and takes back no message or task."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast revert account/7 --time 2026-12-30T09:03Z",
       "  holdfast revert account/ --time 2026-12-30T09:03Z \\",
-      "      --changed-by charged --before-first --only city --safe --dry-run",
+      "      --changed-by charged --before-first --only city --dry-run",
       "",
       "Exit codes: 0 done; 1 an actor was skipped or has failed, the history is incomplete, or you said no; 2 bad "
           + "usage; 3 no connection, or access denied."
@@ -84,9 +84,12 @@ public final class RevertCommand implements CliCommand {
       + "address.city, the entries of a name, reminder:NAME, or 'reminder:*'. May be repeated.")
   private List<String> only = List.of();
 
-  @Option(names = "--safe",
-      description = "Skip the actors that would not be whole, or would lose a change that is not faulty.")
-  private boolean safe;
+  @Option(names = "--force",
+      description = "Also revert the actors that would not be whole, or would lose a change that is not faulty.")
+  private boolean force;
+
+  @Option(names = "--safe", hidden = true)
+  private boolean safe; // asks for the default
 
   @Option(names = "--rerun", description = "Let reminders that have run since run again, and give continuations their "
       + "outcomes again. What these send or start then happens twice.")
@@ -126,14 +129,16 @@ public final class RevertCommand implements CliCommand {
     List<String> patterns = HistoryPages.patterns(actors);
     HistoryPages.requireTime("--time", time);
     HistoryPages.requireTime("--until", until);
-    if (only.size() > StateMending.MOST_CHANGES) {
+    if (safe && force) {
+      throw new UsageException("--safe and --force contradict each other; give one of them");
+    } else if (only.size() > StateMending.MOST_CHANGES) {
       throw new UsageException("--only: give at most " + StateMending.MOST_CHANGES + " parts at a time");
     }
     return client.converse(terminal, (vertx, objects) -> HistoryPages.blocking(() -> {
       LongSupplier clock = HistoryPages.clockOf(objects.host());
       RevertChoice choice = new RevertChoice(patterns, HistoryPages.parse("--time", time, clock),
           until == null ? Long.MAX_VALUE : HistoryPages.parse("--until", until, clock), changedBy, deleted, beforeFirst,
-          only, safe, rerun);
+          only, !force, rerun);
       if (choice.untilMs() <= choice.timeMs()) {
         throw UsageException.of("--until", until, "give a later time than --time");
       }
@@ -159,7 +164,7 @@ public final class RevertCommand implements CliCommand {
       out.println(summary(choice, planned));
     }
     boolean isWanted = !dryRun && !planned.isEmpty() && (yes || confirms(terminal));
-    RevertRun run = new RevertRun(plan, yes || safe || !choice.isReset());
+    RevertRun run = new RevertRun(plan, yes || !choice.isReset());
     report(terminal, new RevertSummary(planned.size(), isWanted ? run.apply(planned) : 0, plan.skipped, run.failed,
         run.notWhole, run.lostMeanwhile), told.keySet(), isWanted);
     return plan.skipped.isEmpty() && run.failed.isEmpty() && (isWanted || dryRun || planned.isEmpty()) ? ExitCode.OK
@@ -197,7 +202,7 @@ public final class RevertCommand implements CliCommand {
         + (beforeFirst ? " from before the first faulty change. " : " of " + TurnText.time(choice.timeMs()) + ". ")
         + Differences.counted(lost, "later change", "later changes")
         + (changedBy.isEmpty() || until != null || deleted ? "" : " by other operations") + " would be lost."
-        + (notWhole == 0 ? "" : " " + notWhole + " would not be whole; --safe skips those.");
+        + (notWhole == 0 ? "" : " " + notWhole + " would not be whole.");
   }
 
   private static boolean confirms(Terminal terminal) throws IOException {

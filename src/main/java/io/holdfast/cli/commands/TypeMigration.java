@@ -4,7 +4,6 @@ import io.holdfast.actor.preflight.Review;
 import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -89,16 +88,7 @@ public final class TypeMigration {
     return end.future();
   }
 
-  /**
-   * Tries the downgrade of all actors in place of a migration, and fails at the first value that it would corrupt.
-   * What else is wrong, the migration itself reports.
-   */
-  Future<?> check() {
-    return tryOut(Review::requireSteady).recover(why -> why instanceof BadArguments || why instanceof NoSuchObject
-        ? Future.succeededFuture() : Future.failedFuture(why));
-  }
-
-  /** Stores nothing, and gives the review of each value to the taker, one at a time. Fails with what that throws. */
+  /** Stores nothing, and gives the review of each value to the taker, one at a time. */
   Future<MigrationCounts> tryOut(Consumer<Review> taker) {
     reviews = taker;
     return run();
@@ -147,11 +137,7 @@ public final class TypeMigration {
 
   private synchronized MigrationStep reviewed(MigrationTrial trial) {
     List<Review> all = trial.reviews().stream().map(each -> JavaValues.toJava(each, Review.class)).toList();
-    try {
-      all.forEach(reviews);
-    } catch (Failed refusal) {
-      end.tryFail(refusal);
-    }
+    all.forEach(reviews);
     return new MigrationStep(false, 0, (int) all.stream().filter(each -> !each.name().isEmpty()).count(), trial.next());
   }
 
