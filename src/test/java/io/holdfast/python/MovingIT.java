@@ -68,9 +68,9 @@ class MovingIT {
   }
 
   private void withoutWhatWasLeft() throws Exception {
-    try (TestHost host = TestHost.serve(directory, "--fresh", "a_*", "--fresh", "stock", "--fresh", "nobody")) {
+    try (TestHost host = TestHost.serve(directory, "--fresh", "a_*", "--fresh", "orders", "--fresh", "stock")) {
       host.awaitReady();
-      assertThat(host.log()).contains("--fresh removed a_", "a_value, stock").doesNotContain("stock_lock", "nobody");
+      assertThat(host.log()).contains("--fresh removed a_", "a_value, orders").doesNotContain("stock");
     }
   }
 }
