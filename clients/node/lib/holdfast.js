@@ -3,8 +3,8 @@ const { readFile } = require('node:fs/promises');
 const net = require('node:net');
 const { inspect } = require('node:util');
 const { actorName } = require('./actor-names.js');
+const { Holders } = require('./blocks.js');
 const { errors } = require('./errors.js');
-const { Hold } = require('./hold.js');
 const { asKey } = require('./opaque.js');
 const { refuseRemovedSwitches } = require('./removed-switches.js');
 const { Session } = require('./session.js');
@@ -12,6 +12,7 @@ const { Caller, SharedObject, TARGET, Target } = require('./shared-object.js');
 const { States } = require('./states.js');
 const { HostedObject, PROXIES, camel } = require('./types.js');
 const { TYPES } = require('./generated.js');
+const { OpenBatches } = require('./open-batches.js');
 const { together } = require('./together.js');
 const { Unmade } = require('./unmade.js');
 const { Reference } = require('./values.js');
@@ -92,6 +93,7 @@ class Holdfast {
 
   constructor(session) {
     this.#session = session;
+    session.batches = new OpenBatches();
     session.revive = (reference) => (reference.name.includes('*') ? this.at(reference) : reference); // a child
     this.host = this.at(new Reference('', 'host', 0));
     this.#states = new States(this.host, session);
@@ -111,7 +113,7 @@ class Holdfast {
       if (expires) replacements.expires(made.name); // for the other proxies of the name
       this.#unmade.made(name);
       return made;
-    }, { isByName });
+    }, { isByName, name });
     if (isByName) this.#unmade.add(name, target);
     return this.#proxy(type, target);
   }
@@ -205,14 +207,14 @@ class Holdfast {
   /** Each proxy is a holder of its own: two proxies of one lock exclude each other. */
   #proxy(type, target) {
     if (type === 'schedule') target.unmade = this.#unmade;
-    const holder = TYPES[type]?.lost === undefined ? undefined
-      : { name: `proxy-${++this.#holders}`, hold: new Hold(this.#session) };
-    return new (PROXIES[type] ?? HostedObject)(new Caller(this.#session, holder), target);
+    const holders = TYPES[type]?.lost === undefined ? undefined
+      : new Holders(this.#session, `proxy-${++this.#holders}`, type);
+    return new (PROXIES[type] ?? HostedObject)(new Caller(this.#session, holders), target);
   }
 
   /** Ends the session: the host releases what it holds and cancels its waiting calls. */
   close() {
-    return this.#session.close();
+    return this.#session.batches.closeAfter(() => this.#session.close());
   }
 }
 

@@ -57,7 +57,13 @@ async function inPages(proxy, type, operation, failure) {
   if (!(failure instanceof errors.TooLarge)) throw failure;
   const one = proxy.with({ pinned: true });
   const keysOnly = type === 'dict' && ['keys', 'reversed'].includes(operation);
+  const changes = async () => (type === 'list' || type === 'array' ? (await one.describe()).facts : 0);
+  const before = await changes();
   let items = await readAll((offset, most) => one.rangeBefore(offset, most, keysOnly || undefined));
+  if (await changes() !== before) { // items may have moved from one page to another
+    throw new errors.Failed(`the ${type} changed while it was read in pages; read it again, or let its readers and `
+      + 'writers hold a lock', { type: 'RuntimeError' });
+  }
   if (type === 'set' || keysOnly) {
     items = distinct(items, (key) => key);
     if (operation === 'copy') return new Set(items);

@@ -26,6 +26,9 @@ const SESSION = Symbol('session');
 /** The signal of a hold, for the client itself: a program that reads `signal` asks to hear of a loss. */
 const SIGNAL = Symbol('signal');
 
+/** Runs a `using` block of a proxy: (isRead, run) => promise. */
+const BLOCK = Symbol('block');
+
 /** The generator behind watch() and a dict's listen(). */
 const WATCH = Symbol('watch');
 
@@ -76,6 +79,7 @@ const COMMON = Object.fromEntries(Object.entries({
  */
 class Target {
   #search;
+  #name;
   #waiting;
   #held; // a promise that calls wait for
 
@@ -84,18 +88,24 @@ class Target {
 
   /**
    * @param {() => Promise<Reference>} search runs again after it failed
-   * @param {{reference?: Reference, isByName?: boolean}} known
+   * @param {{reference?: Reference, isByName?: boolean, name?: string}} known
    */
-  constructor(search, { reference, isByName = false } = {}) {
+  constructor(search, { reference, isByName = false, name } = {}) {
     this.#search = search;
+    this.#name = name ?? reference?.name;
     this.reference = reference;
     this.isByName = isByName;
+  }
+
+  /** Undefined for an object without a name that is not made yet. */
+  get name() {
+    return this.reference?.name ?? this.#name;
   }
 
   /** A target that means the present object alone. */
   pinned() {
     const search = () => new Promise((resolve, reject) => this.use(resolve, reject));
-    return Object.assign(new Target(search, { reference: this.reference }), { unmade: this.unmade });
+    return Object.assign(new Target(search, { reference: this.reference, name: this.name }), { unmade: this.unmade });
   }
 
   /** If the operation plans a job whose object is not made yet, makes that before this call and all later ones. */
@@ -175,12 +185,12 @@ function outgoingOf(target, operation, given, args) {
 class Caller {
   #session;
   #terms;
-  #holder;
+  #holders;
 
-  /** @param {{name: string, hold: Hold} | undefined} holder undefined for objects that nobody can hold */
-  constructor(session, holder, terms = {}) {
+  /** @param {Holders | undefined} holders undefined for objects that nobody can hold */
+  constructor(session, holders, terms = {}) {
     this.#session = session;
-    this.#holder = holder;
+    this.#holders = holders;
     this.#terms = terms;
   }
 
@@ -191,7 +201,7 @@ class Caller {
     if ('idempotencyKey' in terms && typeof terms.idempotencyKey !== 'string') { // A missing id must not go unnoticed.
       throw new TypeError(`'idempotencyKey' is a string, not ${inspect(terms.idempotencyKey)}`);
     }
-    return new Caller(this.#session, this.#holder, { ...this.#terms, ...terms });
+    return new Caller(this.#session, this.#holders, { ...this.#terms, ...terms });
   }
 
   get terms() {
@@ -200,6 +210,10 @@ class Caller {
 
   get session() {
     return this.#session;
+  }
+
+  inBlock(isRead, run) {
+    return this.#holders.inBlock(isRead, run);
   }
 
   async call(target, operation, given, args) {
@@ -212,21 +226,29 @@ class Caller {
     target.prepare(operation, given);
     const waits = operation.waits(given);
     const trace = this.#session.traceFields();
+    const holder = this.#holders?.of(operation);
+    const batch = this.#session.batches.before(target);
+    if (batch) {
+      await batch;
+      signal?.throwIfAborted();
+    }
     let call;
     const forget = signal && onAbort(signal, () => {
       if (call.name === undefined) call.reject(signal.reason); // its object is still being found
       else if (call.giveUp) call.giveUp(signal.reason); // it is in the outbox
       else this.#session.cancel(call);
     });
-    const hold = this.#holder?.hold;
+    const hold = holder?.hold;
     try {
       for (let gone; ;) {
         call = {
-          op: operation.name, args: outgoing.text, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
+          op: operation.name, args: outgoing.text, timeout, trace, holds: operation.holds, holder: holder?.name,
           guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases, overload: operation.overload,
         };
-        if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
+        if ((gone || batch) && timeout !== undefined) {
+          call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
+        }
         try {
           const answer = this.#send(target, call, outgoing, gone);
           const result = await (hold && operation.name === 'lost'
@@ -316,6 +338,10 @@ class SharedObject {
 
   [CALL](operation, given, args) {
     return this.#caller.call(this.#target, operation, given, args);
+  }
+
+  [BLOCK](isRead, run) {
+    return this.#caller.inBlock(isRead, run);
   }
 
   // ---------------------------------------------------------------- what every object can do
@@ -413,5 +439,5 @@ function sameObject(one, other) {
 }
 
 module.exports = {
-  CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, WATCH, onAbort, sameObject,
+  BLOCK, CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, WATCH, onAbort, sameObject,
 };

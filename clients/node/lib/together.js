@@ -1,6 +1,6 @@
 'use strict';
 const { errors } = require('./errors.js');
-const { CALL, TARGET, TERMS } = require('./shared-object.js');
+const { CALL, SESSION, TARGET, TERMS } = require('./shared-object.js');
 
 /** The arguments of a call: by position, or by name if one before others is left out. */
 function argumentsOf({ parameters }, given) {
@@ -91,7 +91,8 @@ async function together(host, record) {
     return answer;
   };
   record(of);
-  const results = run(host.with({ guard, hasIncarnations: true }), calls);
+  const results = host[SESSION].batches.run(calls.map(({ target }) => target),
+    () => run(host.with({ guard, hasIncarnations: true }), calls));
   send(results);
   send = undefined;
   return results;

@@ -6,7 +6,7 @@ const { TYPES } = require('./generated.js');
 const { camel } = require('./listeners.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
 const { map } = require('./pool-map.js');
-const { CALL, Operation, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
+const { BLOCK, CALL, Operation, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
 
 /** The class of the proxies of each built-in type, by the type's name. */
 const PROXIES = Object.create(null);
@@ -116,7 +116,7 @@ function whenEnded(token) {
 function using(leaseName, releaseName) {
   const lease = new Operation(leaseName, ['wait']);
   const release = new Operation(releaseName, []);
-  return async function run(work) {
+  async function run(work) {
     const { token } = await this[CALL](lease, [], '{"lease_ms":0}'); // for as long as the session lives
     const { name } = await this.reference();
     const holder = this.with({ signal: undefined, timeout: undefined }); // an aborted user must still release it
@@ -151,6 +151,9 @@ function using(leaseName, releaseName) {
     lost.signal.throwIfAborted();
     await releaser[CALL](release, []);
     return result;
+  }
+  return function block(work) {
+    return this[BLOCK](leaseName === 'lease_read', () => run.call(this, work));
   };
 }
 

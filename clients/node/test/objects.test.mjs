@@ -263,6 +263,7 @@ test('a member that two pages have comes once, and a small set takes one call', 
 
 test('a read stays too large if one item does not fit', async () => {
   answers.copy = new errors.TooLarge('it does not fit');
+  answers.describe = { facts: 1 };
   answers.range_before = new errors.TooLarge('one item');
   await assert.rejects(holdfast.list('log').copy(), { code: 'TooLarge', message: /one item/ });
 });

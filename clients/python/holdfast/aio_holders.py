@@ -2,13 +2,14 @@
 
 That is the task that calls the method. `shield`, `gather`, `create_task` and, before Python 3.12, `wait_for` run the
 resulting coroutine in a task of its own, which only stands in for the caller. The hidden task of
-`wait_for(helper())` holds locks itself, and leaves them to the task that waits for it."""
+`wait_for(helper())`, `gather(helper())` or `shield(helper())` holds locks itself, and leaves them to the task that
+waits for it."""
 import asyncio
 import functools
 import sys
 import weakref
 from types import FrameType, FunctionType, MethodType
-from typing import Any, Callable, Dict, List, Optional, Set, TypeVar, cast
+from typing import Any, Callable, Dict, List, NamedTuple, Optional, Set, Tuple, TypeVar, cast
 
 from .aio_proxy import Answer
 from .callers import Caller, in_task
@@ -18,6 +19,16 @@ V = TypeVar("V")
 F = TypeVar("F", bound=Callable[..., Any])
 
 
+class _Heir(NamedTuple):
+    """The task that waits for a helper."""
+
+    task: Any
+    through: Tuple[Any, ...] = ()  # the futures of `gather` and `shield` between the two
+
+    def still_waits(self) -> bool:
+        return not self.task.done() and not any(each.cancelled() or not _has_returned(each) for each in self.through)
+
+
 class TaskHolder(Holder):
     """A task. What it holds when it ends is released, unless a `with` block or an heir has it."""
 
@@ -25,7 +36,7 @@ class TaskHolder(Holder):
         super().__init__("a")
         self.has_ended = False
         self.task = weakref.ref(task)
-        self.heir: Any = None  # the task that is in wait_for for this one
+        self.heir: Optional[_Heir] = None
         self.waits: Dict[Any, LockId] = {}  # by the stand-in that waits for a condition
         self.lost_in_wait: Set[LockId] = set()  # the locks that a cancelled wait has not acquired again
         task.add_done_callback(self._free)
@@ -54,12 +65,14 @@ class TaskHolder(Holder):
     def _free(self, task: Any) -> None:
         self.has_ended = True
         heir, self.heir = self.heir, None
-        has_heir = heir is not None and not heir.done() and not task.cancelled() and _has_returned(task)
+        if heir and not (heir.still_waits() and not task.cancelled() and _has_returned(task)):
+            heir = None
         for lock, name, releasing, count in self.unreleased():
             if not lock[0].closed:
                 self.cancel_waits(lock)
-                if has_heir:
-                    _holder_of(heir)._inherit(weakref.ref(task), lock, name, releasing, count)
+                if heir:
+                    helper = (lambda: None) if heir.through else weakref.ref(task)  # gather keeps its tasks
+                    _holder_of(heir.task)._inherit(helper, lock, name, releasing, count)
                 else:
                     lock[0].free(lock[1], releasing, '","args":[],"holder":"%s"' % name, count)
 
@@ -85,14 +98,29 @@ def _has_returned(task: Any) -> bool:
     return getattr(task, "_exception", True) is None
 
 
-def _waiting_for(task: Any) -> Any:
-    """The task whose wait_for awaits this one; None if there is none, as always from Python 3.12 on."""
-    for callback, _ in getattr(task, "_callbacks", None) or ():
-        if isinstance(callback, functools.partial) and callback.func is getattr(asyncio.tasks, "_release_waiter", None):
-            for wake, _ in callback.args[0]._callbacks or ():
-                if isinstance(getattr(wake, "__self__", None), asyncio.Task):
-                    return wake.__self__
+def _waiting_for(future: Any, through: Tuple[Any, ...] = ()) -> Optional[_Heir]:
+    """A task that is awaited directly is one of the program, and has no heir. From Python 3.12 on, `wait_for` makes no
+    task."""
+    for callback, _ in getattr(future, "_callbacks", None) or ():
+        heir = None
+        if through and isinstance(getattr(callback, "__self__", None), asyncio.Task):
+            heir = _Heir(callback.__self__, through)
+        elif isinstance(callback, functools.partial) and callback.func is getattr(asyncio.tasks, "_release_waiter", 0):
+            tasks = (getattr(wake, "__self__", None) for wake, _ in callback.args[0]._callbacks or ())
+            heir = next((_Heir(task, through) for task in tasks if isinstance(task, asyncio.Task)), None)
+        elif (outer := _outer_of(callback)) is not None:
+            heir = _waiting_for(outer, (*through, outer))
+        if heir:
+            return heir
     return None
+
+
+def _outer_of(callback: Any) -> Any:
+    """The future that `gather` or `shield` has returned, if this is their callback."""
+    if getattr(callback, "__module__", None) != "asyncio.tasks" or not getattr(callback, "__closure__", None):
+        return None
+    cell = dict(zip(callback.__code__.co_freevars, callback.__closure__)).get("outer")
+    return cell and cell.cell_contents
 
 
 class _StandIn(TaskHolder):

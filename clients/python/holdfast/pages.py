@@ -25,20 +25,32 @@ class Pages:
         self._offset: Optional[int] = None
         self._most = LONGEST_PAGE
         self._pages: List[List[Any]] = []
+        self._changes: List[int] = []  # how many a sequence has had, before its pages and after them
 
     def next_call(self) -> Optional[Tuple[Any, ...]]:
         """The operation and its arguments; None when all is read."""
-        if self._slice is not None:
-            return ("length",)
         if self._offset is not None:
             self._most = min(self._most, self._offset - self._first)
+        if self._counts_changes():
+            return ("describe",)
+        if self._slice is not None:
+            return ("length",)
         if self._most <= 0:
             return None
         return ("range_before", self._offset, self._most) + ((True,) if self._keys_only else ())
 
+    def _counts_changes(self) -> bool:
+        """Any change may move items from one page to another."""
+        return self._type in ("list", "array") and len(self._changes) < (2 if self._most <= 0 else 1)
+
     def answered(self, answer: Any) -> None:
         """Takes the answer of that call."""
-        if self._slice is not None:
+        if self._counts_changes():
+            self._changes.append(answer["facts"])
+            if self._changes[0] != self._changes[-1]:
+                raise RuntimeError("the %s changed while it was read in pages; read it again, or let its readers and "
+                                   "writers hold a lock" % self._type)
+        elif self._slice is not None:
             wanted = range(answer)[self._slice]
             self._first, last = sorted((wanted[0], wanted[-1])) if wanted else (0, -1)
             self._offset, self._step, self._slice = last + 1, wanted.step, None
@@ -49,7 +61,7 @@ class Pages:
 
     def failed(self, error: HoldfastError) -> None:
         """Returns if a shorter page may work."""
-        if not isinstance(error, TooLarge) or self._most == 1:
+        if not isinstance(error, TooLarge) or self._most <= 1:
             raise error from None
         self._most = max(1, self._most // 4)
 

@@ -7,6 +7,7 @@ import io.holdfast.client.call.CallTerms;
 import io.holdfast.client.call.HoldWatch;
 import io.holdfast.client.call.LostHolds;
 import io.holdfast.client.call.PassedReferences;
+import io.holdfast.client.call.Reentry;
 import io.holdfast.client.call.Reference;
 import io.holdfast.client.call.TakingCall;
 import io.holdfast.client.call.Takings;
@@ -99,7 +100,11 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
     Arguments recorded = Arguments.positional(batch.close());
     Supplier<Future<List<Object>>> call = () -> calls.call(reference, model.name(), "batch", recorded, batch.passed,
         holder, terms, Wait.none(), false, batch::convert).map(batch::complete);
-    return hold == null ? call.get() : hold.call(call);
+    if (hold == null) {
+      return call.get();
+    }
+    hold.reentry.forget();
+    return hold.call(call);
   }
 
   LostHolds lostHolds() {
@@ -253,8 +258,8 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
       return Future.failedFuture(failure);
     }
     Reference one = reference.pinned();
-    return new PagedRead(model.name(), operation.name(), page -> calls.call(one, model.name(), PagedRead.OPERATION,
-        page, holder, terms, Wait.none(), false, null)).after(failure)
+    return new PagedRead(model.name(), operation.name(), (asked, arguments) -> calls.call(one, model.name(), asked,
+        arguments, holder, terms, Wait.none(), false, null)).after(failure)
         .map(stored.converting(operation.resultReader()));
   }
 
@@ -266,6 +271,12 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
   }
 
   Future<?> call(Object proxy, OperationModel operation, Object[] arguments) {
+    return hold != null && Reentry.appliesTo(model.name())
+        ? hold.reentry.call(reference.name(), operation.name(), () -> make(proxy, operation, arguments))
+        : make(proxy, operation, arguments);
+  }
+
+  private Future<?> make(Object proxy, OperationModel operation, Object[] arguments) {
     Arguments values;
     int wait = operation.waitParameter();
     if (wait >= 0 && arguments[wait] == null) {

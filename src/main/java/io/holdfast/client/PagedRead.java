@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.value.DictValue;
@@ -19,11 +20,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Reads a container that does not fit a frame: docs/bridge-protocol.md, "Large containers". */
 final class PagedRead {
-  static final String OPERATION = "range_before";
+  private static final String OPERATION = "range_before";
   private static final int LONGEST_PAGE = 10_000;
   /** The operations that return all of a container, and the types that have them. */
   private static final Map<String, Set<String>> TYPES = Map.of("copy", Set.of("dict", "list", "set"),
@@ -33,12 +34,12 @@ final class PagedRead {
   private final String type;
   private final String operation;
   private final boolean keysOnly;
-  private final Function<Arguments, Future<?>> ask;
+  private final BiFunction<String, Arguments, Future<?>> ask;
   private final Deque<List<Value>> pages = new ArrayDeque<>();
   private final Promise<Void> done = Promise.promise();
 
-  /** @param ask calls {@link #OPERATION}, always at the same incarnation */
-  PagedRead(String type, String operation, Function<Arguments, Future<?>> ask) {
+  /** @param ask calls an operation, always at the same incarnation */
+  PagedRead(String type, String operation, BiFunction<String, Arguments, Future<?>> ask) {
     this.type = type;
     this.operation = operation;
     this.ask = ask;
@@ -55,12 +56,29 @@ final class PagedRead {
     if (!(failure instanceof TooLarge) || !TYPES.get(operation).contains(type)) {
       return Future.failedFuture(failure);
     }
+    if (!type.equals("list") && !type.equals("array")) {
+      return readAll();
+    }
+    return changes().compose(before -> readAll().compose(all -> changes().map(after -> {
+      if (!after.equals(before)) { // items may have moved from one page to another
+        throw new Failed("RuntimeError", "the " + type + " changed while it was read in pages; read it again, or let "
+            + "its readers and writers hold a lock");
+      }
+      return all;
+    })));
+  }
+
+  private Future<Value> changes() {
+    return ask.apply("describe", Arguments.none()).map(described -> ((DictValue) described).get("facts"));
+  }
+
+  private Future<Value> readAll() {
     read(Value.none(), LONGEST_PAGE);
     return done.future().map(all -> whole());
   }
 
   private void read(Value offset, int most) {
-    ask.apply(keysOnly ? Arguments.positional(offset, Value.of(most), Value.of(true))
+    ask.apply(OPERATION, keysOnly ? Arguments.positional(offset, Value.of(most), Value.of(true))
         : Arguments.positional(offset, Value.of(most))).map(answer -> {
           pages.addFirst(((ListValue) part(answer, 1)).items());
           return (IntValue) part(answer, 0);

@@ -497,8 +497,9 @@ public final class SharedObjects implements ProxiesWithOptions {
       calls.accept(together);
       together.requireUsed();
       RecordedCalls recorded = together.calls();
-      done = together.send(sent -> this.calls.call(hostReference, "host", "batch", Arguments.positional(sent),
-          recorded.passed, unnamed, together.terms(), Wait.none(), false, recorded::convert)).map(recorded::complete);
+      done = together.send(this.calls, (sent, its) -> this.calls.call(hostReference, "host", "batch",
+          Arguments.positional(sent), recorded.passed, unnamed, its, Wait.none(), false, recorded::convert))
+          .map(recorded::complete);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
@@ -609,7 +610,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Future<Value> inPages(String object, String operation, long deadline, Throwable failure) {
     return host.find(object).compose(found -> new PagedRead(found.type(), operation,
-        page -> call(new CallTarget(object, found.incarnation()), PagedRead.OPERATION, page, deadline, null))
+        (asked, arguments) -> call(new CallTarget(object, found.incarnation()), asked, arguments, deadline, null))
         .after(failure), notFound -> Future.failedFuture(failure));
   }
 
@@ -627,8 +628,9 @@ public final class SharedObjects implements ProxiesWithOptions {
     Origin origin = Origin.current();
     TraceContext trace = calls.trace(null, operation, promise);
     CallMemory memory = calls.admit(target.name(), operation, arguments, promise);
-    calls.inOrder(heldByName, arguments, passed, deadline, promise, memory, complete -> calls.send(target,
-        CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise).with(its, memory)));
+    calls.inOrder(target.name(), heldByName, arguments, passed, deadline, promise, memory, complete -> calls.send(
+        target, CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise)
+            .with(its, memory)));
     return promise.future();
   }
 

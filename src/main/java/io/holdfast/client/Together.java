@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.call.CallMaker;
 import io.holdfast.client.call.CallTerms;
 import io.holdfast.client.call.Reference;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The calls of a batch over several objects, while {@link SharedObjects#together} records them. */
@@ -110,10 +112,11 @@ public final class Together {
    *
    * @param call sends the calls of the batch
    */
-  Future<Object> send(Function<Value, Future<Object>> call) {
+  Future<Object> send(CallMaker maker, BiFunction<Value, CallTerms, Future<Object>> call) {
     ListValue recorded = calls.close();
-    return find().compose(found -> meanTwoOfOneName(found) ? findAgain(found) : Future.succeededFuture(found))
-        .compose(found -> send(recorded, found, call));
+    return maker.together(objects, terms, its -> find()
+        .compose(found -> meanTwoOfOneName(found) ? findAgain(found) : Future.succeededFuture(found))
+        .compose(found -> send(recorded, found, sent -> call.apply(sent, its))));
   }
 
   private Future<Object> send(ListValue recorded, Map<Reference, RefValue> found,
@@ -164,10 +167,6 @@ public final class Together {
     Map<String, Long> incarnations = new HashMap<>();
     return found.values().stream().anyMatch(object ->
         incarnations.computeIfAbsent(object.name(), first -> object.incarnation()) != object.incarnation());
-  }
-
-  CallTerms terms() {
-    return terms;
   }
 
   RecordedCalls calls() {

@@ -74,7 +74,10 @@ public abstract sealed class HoldfastException extends RuntimeException {
     return about;
   }
 
-  /** Whether the object in {@link #about()} had ended before the call came, so that the call has not waited in it. */
+  /**
+   * Whether the object in {@link #about()} had ended before the call came, so that the call has not waited in it. Of
+   * {@link Denied}: whether the session had.
+   */
   @ApiStatus.Internal
   public boolean late() {
     return late;

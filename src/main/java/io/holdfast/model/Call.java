@@ -39,6 +39,7 @@ public abstract class Call {
   public static final long NOT_REPEATED = 0;
 
   private static final Logger log = LoggerFactory.getLogger(Call.class);
+  private static final String SESSION_ENDED = "unknown or has ended; open a new one";
 
   private final CallData data;
   private final Sender sender;
@@ -347,8 +348,27 @@ public abstract class Call {
       }
     } finally {
       answered(result, hidesStack && failure instanceof Failed failed ? new Failed(failed.type(), failed.getMessage(),
-          failed.arguments(), "", failed.instance(), failed.superclasses(), failed.attributes()) : failure);
+          failed.arguments(), "", failed.instance(), failed.superclasses(), failed.attributes())
+          : asOutage(failure));
     }
+  }
+
+  /** How the parts of a host, and hosts among themselves, refuse a call without a living session: as late. */
+  public static Denied sessionEnded() {
+    return HoldfastException.about(null, true, new Denied("the session of this call is " + SESSION_ENDED));
+  }
+
+  /** Whether its caller takes a session that has ended for an outage, because it goes on with the next session. */
+  protected boolean outlivesItsSession() {
+    return source() != null;
+  }
+
+  private HoldfastException asOutage(HoldfastException failure) {
+    if (!(failure instanceof Denied && failure.late() && outlivesItsSession())) {
+      return failure;
+    }
+    return mayHaveCopies() ? new Unknown(this + " may have run earlier: its session is " + SESSION_ENDED)
+        : new Unavailable(this + " did not run: its session is " + SESSION_ENDED);
   }
 
   /** The span ends with the answer. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -70,7 +71,7 @@ public final class BusCall extends Call {
       if (!(sent instanceof JsonObject body)) {
         throw new BadArguments("a call is a JSON object {\"op\": …, \"args\": …}");
       }
-      call = new BusCall(message, read(body, message.headers(), object, nowMs), isAtItsAddress);
+      call = new BusCall(message, read(body, message, object, nowMs), isAtItsAddress);
     } catch (BadArguments | IllegalArgumentException | MalformedValue | EncodeException e) {
       refuse(message, new BadArguments("a call of '" + object + "' is malformed: " + e.getMessage()));
       return;
@@ -81,7 +82,8 @@ public final class BusCall extends Call {
     next.accept(call);
   }
 
-  private static CallData read(JsonObject body, MultiMap headers, String object, long nowMs) {
+  private static CallData read(JsonObject body, Message<?> message, String object, long nowMs) {
+    MultiMap headers = message.headers();
     CallFields fields = new CallFields();
     fields.traceParent = headers.get(TraceContext.PARENT); // where the tracer of Vert.x puts them
     fields.traceState = headers.get(TraceContext.STATE);
@@ -95,6 +97,9 @@ public final class BusCall extends Call {
     } catch (IOException e) {
       throw ValueJson.malformed(e);
     }
+    if (message.replyAddress() != null && (fields.timeoutMs == Call.NO_DEADLINE || BusSender.isKnown(message))) {
+      fields.timeoutMs = Math.min(fields.timeoutMs, BusSender.patienceMs(message));
+    }
     Caller caller = fields.session == null ? Caller.anonymous()
         : new Caller(fields.session, fields.holder, fields.callId, fields.floor, fields.open);
     return fields.call(object, caller, nowMs);
@@ -103,6 +108,13 @@ public final class BusCall extends Call {
   @Override
   public Source source() {
     return new Source("event bus", caller().session());
+  }
+
+  /** A sender also stops waiting when its verticle is undeployed. */
+  @Override
+  public HoldfastException refusalOf(Value result) {
+    return message.replyAddress() != null && !caller().repeatable() && BusSender.patienceMs(message) == 0
+        ? new Timeout(this + " had no effect: its sender no longer waits for the reply") : super.refusalOf(result);
   }
 
   @Override
@@ -115,6 +127,9 @@ public final class BusCall extends Call {
     } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
         && target().name().equals(failure.about())) { // not another
       message.reply(new ReplyException(ReplyFailure.NO_HANDLERS, failure.toString()));
+    } else if (failure instanceof Timeout) {
+      refuse(message, failure.reworded(failure.getMessage() + ". A request ends just before its send timeout. To wait "
+          + "longer, raise that; on a node without Holdfast, also give the call a \"timeout\""));
     } else {
       refuse(message, failure);
     }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.CommonFact.ExpiryDated;
 import io.holdfast.journal.format.CommonFact.ExpirySet;
+import io.holdfast.overview.Who;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -27,7 +28,7 @@ public final class Expiry {
   private long firesMs;
   private boolean isUsed; // its time has begun on this host
   private boolean awaitsUsers; // it was restored, ends when idle, and clients cannot reach it yet
-  private boolean waitedIn; // at the end of the latest turn, if it ends when idle
+  private boolean wasKept; // at the end of the latest turn, if it ends when idle
 
   /** @param expire ends the object, in a turn */
   Expiry(LiveObject live, Turn turn, Runnable expire) {
@@ -96,11 +97,14 @@ public final class Expiry {
 
   private void fired() {
     timer = null;
+    if (isKept() && !live.hasEnded()) {
+      live.object.catchUp(); // a limiter takes its permits back only when it is asked
+    }
     if (isOver()) {
       expire.run();
     } else if (isSet() && turn.servedMs() < dueMs) {
       setTimer();
-    } else if (!isHeldUp()) { // callers that wait in the object keep it
+    } else if (!isHeldUp()) { // its holders and waiting callers keep it
       begin();
     }
   }
@@ -112,7 +116,7 @@ public final class Expiry {
 
   /** Whether the object has to end now. */
   boolean isOver() {
-    return isSet() && turn.servedMs() >= dueMs && !isWaitedIn() && !isHeldUp();
+    return isSet() && turn.servedMs() >= dueMs && !isKept() && !isHeldUp();
   }
 
   private boolean isHeldUp() {
@@ -123,8 +127,10 @@ public final class Expiry {
     return isSet() && live.common.expiry().idle();
   }
 
-  private boolean isWaitedIn() {
-    return isIdle() && turn.parked().count() > 0;
+  /** Whether it ends when idle, and somebody waits in it or holds a part of it. A planned job is nobody's hold. */
+  private boolean isKept() {
+    return isIdle() && (turn.parked().count() > 0
+        || live.object.holdings().findFirst().filter(held -> !held.kind().equals(Who.JOB)).isPresent());
   }
 
   /** Restarts the time if the object expires when idle. */
@@ -134,13 +140,13 @@ public final class Expiry {
     }
   }
 
-  /** A turn is over. If its last waiting caller left in this turn, the idle time starts now. */
+  /** A turn is over. If its last holder or waiting caller left in this turn, the idle time starts now. */
   void turnEnds() {
-    boolean waitsNow = isWaitedIn();
-    if (waitedIn && !waitsNow) {
+    boolean isKeptNow = isKept();
+    if (wasKept && !isKeptNow) {
       used();
     }
-    waitedIn = waitsNow;
+    wasKept = isKeptNow;
     if (isSet() && needsDate()) {
       ExpiryDated date = new ExpiryDated(live.common.expiry().ttlMs(), isIdle(), beganWallMs());
       if (turn.commitDate(date)) {

@@ -134,8 +134,11 @@ final class ParkedCallers {
   }
 
   private void timeIsOver(Waiter<?> waiter) {
-    turn.next(() -> leave(waiter, waiter.endsAtDeadline
-        ? new Timeout("the deadline of " + waiter.call() + " passed while it waited") : null));
+    turn.next(() -> leave(waiter, waiter.endsAtDeadline ? overdue(waiter) : null));
+  }
+
+  private static Timeout overdue(Waiter<?> waiter) {
+    return new Timeout("the deadline of " + waiter.call() + " passed while it waited");
   }
 
   /** Serves the object's lines, in their order, and those that it said to look at, until none can go on. */
@@ -157,14 +160,31 @@ final class ParkedCallers {
   boolean serve(WaitLine line) {
     boolean moved = false;
     for (Waiter<?> head = line.head(); head != null && !live.hasEnded() && head.isReady(); head = line.head()) {
+      moved = true;
+      if (dismissIfGivenUp(head)) {
+        continue;
+      }
       remove(head);
       if (head.session != null && head.session.isAway() && line.purpose != WaitLine.Purpose.WATCH) {
         head.call().markFacts(); // so that the answer is kept until the client asks again
       }
       turn.resume(head);
-      moved = true;
     }
     return moved;
+  }
+
+  /** A cancellation and the end of a deadline wait for turns of their own, which another call may have overtaken. */
+  private boolean dismissIfGivenUp(Waiter<?> waiter) {
+    boolean isCancelled = waiter.call().isCancelled();
+    boolean isOverdue = waiter.endsAtDeadline && live.host.clock().nowMs() >= waiter.untilMs;
+    if (!(isCancelled || isOverdue) || !takesFromOthers(waiter)) {
+      return false;
+    } else if (isCancelled) {
+      cancel(waiter);
+    } else {
+      leave(waiter, overdue(waiter));
+    }
+    return true;
   }
 
   /** @param failure why; null when the wait is over */

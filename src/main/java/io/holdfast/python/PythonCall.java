@@ -24,6 +24,12 @@ final class PythonCall extends PromisedCall {
     super(CallTarget.of(object), operation, arguments, caller);
   }
 
+  /** Its connection closes instead. */
+  @Override
+  protected boolean outlivesItsSession() {
+    return false;
+  }
+
   @Override
   public Source source() {
     return new Source("python", caller().session());

@@ -3,8 +3,8 @@ package io.holdfast.types;
 import io.holdfast.model.SharedType;
 
 /**
- * A lock that its holder may acquire again. The holder is the proxy: threads that share one are all let in. For a lock
- * that belongs to a thread, use {@code objects.blocking().lock(name)}.
+ * A lock that its holder may acquire again. The holder is the proxy, which refuses a second thread or Vert.x context
+ * while the first has the lock. Threads can share {@code objects.blocking().lock(name)}.
  */
 @SharedType(value = "rlock", python = "RLock", doc = "A reentrant lock: its holder can acquire it again, and has it "
     + "until it has released it as often. Waiting callers get it in order of arrival. It belongs to one holder of one "

@@ -123,12 +123,13 @@ class VertxBridgeTest extends BridgeHost {
   }
 
   @Test
-  void theHeaderTimeoutEndsTheWaitForTheAnswerButNotTheCall() {
+  void theHeaderTimeoutEndsTheCall() {
     client.create("queue", "slow");
     client.send(RawClient.send("holdfast.object.slow", "taker", new JsonObject().put("op", "get")
         .put("args", new JsonObject().put("wait", 60_000))).put("headers", new JsonObject().put("timeout", 1)));
-    assertThat(client.read().getString("failureType")).isEqualTo("TIMEOUT");
-    assertThat(((JsonObject) client.call("slow", op("describe"))).getInteger("waiting")).isOne();
+    assertThat(client.read().getString("type")).isEqualTo("err");
+    client.call("slow", op("put", "job"));
+    assertThat(client.call("slow", op("get_nowait"))).isEqualTo("job");
   }
 
   @Test

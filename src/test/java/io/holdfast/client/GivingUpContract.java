@@ -69,7 +69,7 @@ abstract class GivingUpContract {
   record Scarce(String name, Supplier<Future<?>> take, Supplier<Future<?>> supply, Supplier<Future<?>> takeAll) {
   }
 
-  private Map<String, Supplier<Scarce>> operations() {
+  Map<String, Supplier<Scarce>> operations() {
     DictValue two = DictValue.of("value", 2);
     Map<String, Supplier<Scarce>> all = new LinkedHashMap<>();
     all.put("queue.get", () -> queue(SharedQueue::get));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.client.call.LateResults;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
@@ -17,15 +18,18 @@ import io.holdfast.model.Wait;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
+import io.holdfast.types.SharedLock;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,21 +54,74 @@ class LocalGivingUpTest extends GivingUpContract {
     return log.messages().stream().filter(line -> line.startsWith(call)).toList();
   }
 
-  @TestFactory
-  Stream<DynamicTest> aForeignFutureGetsItsItemWithAWarningIfNobodyWaits() {
-    Map<String, Function<Future<String>, Future<?>>> chains = Map.of(
-        "compose", call -> Future.succeededFuture().compose(other -> call).onFailure(why -> { }),
+  private static Map<String, Function<Future<?>, Future<?>>> foreignChains() {
+    return Map.of("compose", call -> Future.succeededFuture().compose(other -> call).onFailure(why -> { }),
         "all", call -> Future.all(call, Future.succeededFuture()).map(both -> both.resultAt(0)),
-        "promise", call -> Future.<String>future(call::onComplete));
-    return chains.keySet().stream().flatMap(chain -> Stream.of("timeout", "await", "stage", "patient").map(way ->
+        "promise", call -> Future.<Object>future(call::onComplete));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> whatComesAfterTheTimeoutOfAForeignFutureGoesBack() {
+    return foreignChains().entrySet().stream().flatMap(chain -> operations().entrySet().stream().flatMap(operation ->
+        Stream.of("timeout", "stage").map(way -> dynamicTest(chain.getKey() + ", " + operation.getKey() + ", " + way,
+            () -> {
+              Scarce object = operation.getValue().get();
+              Future<?> foreign = chain.getValue().apply(object.take().get());
+              if (way.equals("timeout")) {
+                timeOut(foreign);
+              } else {
+                foreign.toCompletionStage().toCompletableFuture().cancel(true);
+              }
+              await(object.supply().get());
+              until(foreign::isComplete);
+              assertThat(foreign.cause()).isInstanceOf(Cancelled.class);
+              await(object.takeAll().get());
+            }))));
+  }
+
+  @Test
+  void aForeignChainThatRetriesAfterItsTimeoutTakesNothing() {
+    SharedQueue<String> jobs = objects.queue("retried", String.class);
+    AtomicInteger attempts = new AtomicInteger();
+    Future<String> chain = vertx.timer(1).compose(fired -> retrying(jobs, attempts));
+    timeOut(chain);
+    await(jobs.put("job"));
+    until(() -> attempts.get() >= 2 || chain.isComplete());
+    assertThat(chain.isComplete()).isFalse();
+    assertThat(await(jobs.get())).isEqualTo("job");
+  }
+
+  private static Future<String> retrying(SharedQueue<String> jobs, AtomicInteger attempts) {
+    Future<String> call = jobs.get();
+    attempts.incrementAndGet();
+    return call.recover(why -> retrying(jobs, attempts));
+  }
+
+  @Test
+  void aForeignChainThatHasALockRunsToItsRelease() {
+    SharedQueue<String> jobs = objects.queue("locked", String.class);
+    SharedLock lock = objects.lock("around");
+    Promise<Void> start = Promise.promise();
+    Promise<Void> inside = Promise.promise();
+    Future<String> chain = start.future().compose(now -> lock.acquire())
+        .compose(held -> inside.tryComplete() ? jobs.get() : null).compose(job -> lock.release().map(job));
+    SharedLock other = objects.lock("around");
+    await(other.acquire());
+    start.complete();
+    await(other.release().compose(done -> inside.future()));
+    timeOut(chain);
+    await(jobs.put("job"));
+    until(chain::isComplete);
+    assertThat(chain.result()).isEqualTo("job");
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aForeignFutureThatAThreadHasAwaitedGetsItsItemWithAWarningIfNobodyWaits() {
+    return foreignChains().keySet().stream().flatMap(chain -> Stream.of("await", "patient").map(way ->
         dynamicTest(chain + ", " + way, () -> {
           SharedQueue<String> jobs = objects.queue(chain + way, String.class);
-          Future<?> foreign = chains.get(chain).apply(jobs.get());
-          switch (way) {
-            case "timeout" -> timeOut(foreign);
-            case "stage" -> foreign.toCompletionStage().toCompletableFuture().cancel(true);
-            default -> catchThrowable(() -> foreign.await(25, MILLISECONDS));
-          }
+          Future<?> foreign = foreignChains().get(chain).apply(jobs.get());
+          catchThrowable(() -> foreign.await(25, MILLISECONDS));
           boolean waits = way.equals("patient");
           Thread waiter = new Thread(waits ? foreign::await : () -> { });
           waiter.start();

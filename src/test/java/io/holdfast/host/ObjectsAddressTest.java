@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import io.holdfast.kit.Closing;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -22,6 +24,8 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a verticle that knows nothing of Holdfast's classes can do with plain event-bus messages. */
 class ObjectsAddressTest {
@@ -274,6 +278,16 @@ class ObjectsAddressTest {
     assertRefused(() -> request("holdfast.objects", "once", later.copy().put("floor", 5_000).put("open", tooMany)),
         ErrorCode.TOO_LARGE, "more than 1024 open calls");
     assertRefused(() -> request("holdfast.objects", "once", add.copy().put("session", "someone-else")),
-        ErrorCode.DENIED, "unknown");
+        ErrorCode.UNAVAILABLE, "unknown or has ended");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"holdfast.objects", "holdfast.object.jobs"})
+  void aWaitEndsWithTheSendTimeoutOfItsRequest(String address) {
+    await(Host.of(vertx).orElseThrow().create("queue", "jobs", DictValue.of()));
+    failureOf(vertx.eventBus().request(address, op("get", null),
+        new DeliveryOptions().addHeader("object", "jobs").setSendTimeout(100)));
+    request(address, "jobs", op("put", new JsonArray().add("job")));
+    assertThat(request(address, "jobs", op("get_nowait", null))).isEqualTo("job");
   }
 }

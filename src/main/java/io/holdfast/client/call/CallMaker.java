@@ -37,6 +37,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -69,12 +70,14 @@ public final class CallMaker {
       "To get ObjectGone instead, use objects.pinned(proxy). ");
   final LateResults lateResults = new LateResults();
   final CallNumbers numbers = new CallNumbers();
+  volatile boolean wasClosed; // by the program
 
   private final Vertx vertx;
   private final CallPath path;
   private final CallMemory.ClientsMemory clientsMemory;
   private final LocalOutlet outlet; // null if nothing keeps answers, or if the path has its own
   private final Set<Future<?>> heldBack = ConcurrentHashMap.newKeySet(); // each completes when a call is sent
+  private final OpenBatches batches = new OpenBatches();
   private volatile boolean sendsLastCalls;
 
   public CallMaker(Vertx vertx, CallPath path) {
@@ -123,10 +126,34 @@ public final class CallMaker {
     }
     CallMemory memory = starving != null ? null
         : persists ? CallMemory.UNCOUNTED : admit(reference.name(), operation, arguments, promise);
-    inOrder(reference.held(), arguments, passed, deadline, promise, memory, complete -> begin(new CallRequest(reference,
-        reference.begin(), operation, complete, !wait.isNone(), persists, holder, terms, deadline, converter, origin,
-        trace, promise, memory)));
+    inOrder(keyOf(reference), reference.held(), arguments, passed, deadline, promise, memory,
+        complete -> begin(new CallRequest(reference, reference.begin(), operation, complete, !wait.isNone(), persists,
+            holder, terms, deadline, converter, origin, trace, promise, memory)));
     return promise.future();
+  }
+
+  private static Object keyOf(Reference reference) {
+    return reference.name().isEmpty() ? reference : reference.name();
+  }
+
+  /**
+   * Runs a batch over these objects. No later call of one of them overtakes it.
+   *
+   * @param batch sends it on the given terms
+   */
+  public Future<Object> together(List<Reference> objects, CallTerms terms, Function<CallTerms, Future<Object>> batch) {
+    Set<Object> keys = new HashSet<>();
+    for (Reference object : objects) {
+      keys.add(keyOf(object));
+      if (object.found().succeeded()) {
+        keys.add(object.found().result().name());
+      }
+    }
+    keys.removeIf(key -> key instanceof Reference host && host.found().succeeded()
+        && host.found().result().name().isEmpty() || key.equals("")); // the batch itself is a call of the host
+    Promise<Object> answer = promise(terms);
+    batches.run(keys, () -> batch.apply(terms.offContext())).onComplete(answer);
+    return answer.future();
   }
 
   /**
@@ -152,10 +179,22 @@ public final class CallMaker {
   /**
    * Sends a call when its references are ready, and the calls before it are sent.
    *
+   * @param object its key among the {@link OpenBatches}
    * @param memory null if the call was not {@linkplain #admit admitted}
    */
-  public void inOrder(HeldCalls earlier, Arguments arguments, PassedReferences passed, long deadline, Promise<?> answer,
-      CallMemory memory, Consumer<Arguments> send) {
+  public void inOrder(Object object, HeldCalls earlier, Arguments arguments, PassedReferences passed, long deadline,
+      Promise<?> answer, CallMemory memory, Consumer<Arguments> send) {
+    HeldCalls behindBatch = batches.lineOf(object);
+    if (behindBatch == null) {
+      inOrder(earlier, arguments, passed, deadline, answer, memory, send);
+    } else {
+      inOrder(behindBatch, arguments, passed, deadline, answer, memory,
+          complete -> inOrder(earlier, complete, null, deadline, answer, memory, send));
+    }
+  }
+
+  private void inOrder(HeldCalls earlier, Arguments arguments, PassedReferences passed, long deadline,
+      Promise<?> answer, CallMemory memory, Consumer<Arguments> send) {
     boolean passes = passed != null && !passed.isEmpty();
     if (memory == null) {
       if (passes) {
@@ -172,7 +211,7 @@ public final class CallMaker {
         || ready.isComplete() && earlier.isEmpty() ? null : timerOfClient(deadline - nowMs(), () -> {
           if (isHeld.getAndSet(false)) {
             answer.tryFail(new Timeout("the deadline of the call passed before it was sent: the host has not answered "
-                + "about a proxy or listener that it or an earlier call passes"));
+                + "an earlier batch, or about a proxy or listener that this or an earlier call passes"));
           }
         });
     Promise<Void> sent = Promise.promise();
@@ -408,6 +447,17 @@ public final class CallMaker {
 
   /** Ends the session. */
   public Future<Void> close() {
+    List<Future<?>> unsent = batches.unsent();
+    if (unsent.isEmpty()) {
+      return closeAfterLastCalls();
+    }
+    Promise<Void> sent = promise();
+    Future.all(unsent).timeout(LAST_CALLS_MS, TimeUnit.MILLISECONDS).onComplete(over -> sent.complete());
+    return sent.future().compose(over -> closeAfterLastCalls());
+  }
+
+  private Future<Void> closeAfterLastCalls() {
+    wasClosed = true;
     if (heldBack.isEmpty()) {
       return givenUp.settleBefore(path::close, promise());
     }

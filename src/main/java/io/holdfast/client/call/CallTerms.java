@@ -40,6 +40,10 @@ public record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWa
     return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other, key, taker);
   }
 
+  CallTerms offContext() {
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, false, wanted, key, taker);
+  }
+
   /** The taker itself brings the answer to the caller's context. */
   CallTerms of(TakingCall call) {
     return new CallTerms(timeoutMs, cancel, guard, guardHold, false, wanted, key, call);

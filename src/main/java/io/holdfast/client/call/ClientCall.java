@@ -132,6 +132,11 @@ public final class ClientCall extends Call {
   }
 
   @Override
+  protected boolean outlivesItsSession() {
+    return !calls.wasClosed;
+  }
+
+  @Override
   public Source source() {
     return new Source("java", caller().session());
   }

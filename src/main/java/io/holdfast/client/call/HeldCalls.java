@@ -5,14 +5,26 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Calls that wait for their {@link PassedReferences}, and later ones, which must not overtake them. Thread-safe. */
+/**
+ * Calls that wait for their {@link PassedReferences} or for {@link OpenBatches}, and later ones, which must not
+ * overtake them. Thread-safe.
+ */
 @ApiStatus.Internal
 public final class HeldCalls {
   private final Deque<HeldCall> calls = new ArrayDeque<>(0); // guarded by this, as is isSending
+  private final Runnable afterSending;
   private boolean isSending;
   private volatile boolean isEmpty = true;
 
   private record HeldCall(Future<?> ready, Runnable send) {
+  }
+
+  public HeldCalls() {
+    this(() -> { });
+  }
+
+  HeldCalls(Runnable afterSending) {
+    this.afterSending = afterSending;
   }
 
   boolean isEmpty() {
@@ -29,6 +41,7 @@ public final class HeldCalls {
       for (HeldCall call = next(false); call != null; call = next(true)) {
         call.send.run();
       }
+      afterSending.run();
     });
   }
 

@@ -18,6 +18,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class HoldWatch {
+  public final Reentry reentry;
   private final LostHolds lostHolds;
   private final List<TakingCall> waits = new ArrayList<>(); // for a condition
   private int acquiring; // calls under way. A release that is sent behind one takes its level in advance
@@ -35,6 +36,7 @@ public final class HoldWatch {
 
   public HoldWatch(LostHolds lostHolds) {
     this.lostHolds = lostHolds;
+    reentry = new Reentry(this, lostHolds);
   }
 
   /**

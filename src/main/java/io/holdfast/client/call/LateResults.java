@@ -13,8 +13,8 @@ public final class LateResults {
 
   /** Why a result cannot go back, and what the program should do instead. */
   public enum Obstacle {
-    FOREIGN_FUTURE("The timeout is on a Future that does not derive from the call. Put it on the call itself, as in "
-        + "other.compose(x -> jobs.get().timeout(1, SECONDS)), or pass a Wait"),
+    FOREIGN_FUTURE("An await with a time limit has ended on a Future that does not derive from the call, or another "
+        + "part of a Future.all came too late. Put the timeout on each call itself, or pass a Wait"),
     SLOW_STEP("The result had already been passed to a step or its executor. Put orTimeout before that step"),
     NO_WAY_BACK("The object cannot take it back. Limit the wait with objects.within(proxy, duration)");
 

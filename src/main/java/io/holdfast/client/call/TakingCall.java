@@ -3,6 +3,7 @@ package io.holdfast.client.call;
 import io.holdfast.client.call.LateResults.Obstacle;
 import io.holdfast.client.future.CallFuture;
 import io.holdfast.client.future.ForeignListeners;
+import io.holdfast.client.future.ForeignListeners.Fate;
 import io.holdfast.client.future.Interest;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Caller;
@@ -38,7 +39,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class TakingCall implements Closeable {
   private static final long LEAST_LINGER_MS = 50;
   private static final long LONGEST_CLOSE_MS = 1_000;
-  private static final long LEAST_WAIT_MS = 20; // a faster answer has not waited
   private static final Runnable NOTHING = () -> { };
   /** Marks the context of a verticle whose waits have failed because it was undeployed. */
   private static final Object UNDEPLOYED = new Object();
@@ -92,6 +92,7 @@ public final class TakingCall implements Closeable {
   private boolean hasTimer;
   private boolean hasCloseHook;
   private boolean undeployed;
+  private Fate fate = Fate.DELIVERED; // of its answer, as far as the Futures of Vert.x behind it say
 
   /**
    * @param takings null if {@code lookUp} has to say
@@ -232,11 +233,18 @@ public final class TakingCall implements Closeable {
       }
     }
     calls.givenUp.remove(this);
-    if (wasWithdrawn) {
+    if (wasWithdrawn && fate() == Fate.REFUSED) {
+      fail(new Cancelled("the wait has ended without taking anything, because a timeout behind it has passed; to keep "
+          + "waiting, make the call again"));
+    } else if (wasWithdrawn) {
       advance();
     } else {
       future.settle(result, failure);
     }
+  }
+
+  private synchronized Fate fate() {
+    return fate;
   }
 
   /** Withdraws the call now if it only lingers. Returns whether its attempt is about to end. */
@@ -331,7 +339,7 @@ public final class TakingCall implements Closeable {
   }
 
   private synchronized boolean isWanted() {
-    return takings == Takings.NOTHING || interest.isWanted() && !undeployed;
+    return takings == Takings.NOTHING || interest.isWanted() && !undeployed && fate == Fate.DELIVERED;
   }
 
   private synchronized Runnable nextAction() {
@@ -342,8 +350,12 @@ public final class TakingCall implements Closeable {
     boolean isWanted = isWanted();
     boolean isStale = phase == TakingPhase.ANSWERED && isAway && !calls.isSessionOf(call);
     if (phase == TakingPhase.ANSWERED && isWanted && !isStale) {
-      phase = TakingPhase.OVER;
-      return delivery(call, answer);
+      followForeignFutures(call, answer);
+      isWanted = isWanted();
+      if (isWanted) {
+        phase = TakingPhase.OVER;
+        return delivery(call, answer);
+      }
     }
     interest.completing(false);
     if (takings == null && !isWanted) {
@@ -355,6 +367,14 @@ public final class TakingCall implements Closeable {
       calls.givenUp.add(this);
     }
     return action;
+  }
+
+  private void followForeignFutures(ClientCall answered, Value result) {
+    if (takings == null || takings.areIn(answered, result)) {
+      fate = ForeignListeners.check(future, beganMs, calls.nowMs(),
+          () -> warn(answered, result, Obstacle.FOREIGN_FUTURE));
+      mayLinger &= fate == Fate.DELIVERED;
+    }
   }
 
   private Runnable lookingUp() {
@@ -418,16 +438,11 @@ public final class TakingCall implements Closeable {
   }
 
   private Runnable delivery(ClientCall answered, Value result) {
-    boolean takes = takings == null || takings.areIn(answered, result);
-    if (takes) {
+    if (takings == null || takings.areIn(answered, result)) {
       interest.markTaken(() -> warn(answered, result, Obstacle.SLOW_STEP));
     }
     return () -> {
       try {
-        if (takes) {
-          ForeignListeners.check(future, calls.nowMs() - beganMs >= LEAST_WAIT_MS,
-              () -> warn(answered, result, Obstacle.FOREIGN_FUTURE));
-        }
         answered.confirm(NOTHING); // an answer that has lingered cannot wait for its receipt: a poll would miss it
         answered.complete(result, null);
       } finally {

@@ -41,6 +41,10 @@ public class CallFuture<T> extends FutureImpl<T> {
     return mapping(source, mapper, source instanceof CallFuture<S> call ? call.link(Interest.MAP) : null);
   }
 
+  static <T> Future<T> mappingUnseen(Future<T> source, Function<T, T> mapper) {
+    return mapping(source, mapper, source instanceof CallFuture<T> call ? call.link(Interest.NO_CODE) : null);
+  }
+
   private static <S, T> Future<T> mapping(Future<S> source, Function<? super S, T> mapper, Interest interest) {
     FutureBase<S> heard = (FutureBase<S>) source;
     MappedFuture<S, T> mapped = new MappedFuture<>(heard.context(), interest, mapper);
@@ -134,12 +138,17 @@ public class CallFuture<T> extends FutureImpl<T> {
     if (interest == null || handler == null) {
       return super.onFailure(handler);
     }
-    addUncounted((result, failure) -> {
+    addUncounted(new FailureWatch(handler));
+    return this;
+  }
+
+  record FailureWatch(Handler<? super Throwable> handler) implements Completable<Object> {
+    @Override
+    public void complete(Object result, Throwable failure) {
       if (failure != null) {
         handler.handle(failure);
       }
-    });
-    return this;
+    }
   }
 
   public final boolean isSettled() {

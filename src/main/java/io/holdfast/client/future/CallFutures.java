@@ -2,6 +2,7 @@ package io.holdfast.client.future;
 
 import io.holdfast.client.SharedObjects;
 import io.vertx.core.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,15 @@ public final class CallFutures {
   /** As {@code source.map(mapper)}. */
   public static <S, T> Future<T> map(Future<S> source, Function<? super S, T> mapper) {
     return EXTENSIBLE ? CallFuture.mapping(source, mapper) : source.map(mapper);
+  }
+
+  /** A Future with the same outcome. The observer sees the result first, and counts as no step of the program. */
+  public static <T> Future<T> observed(Future<T> source, Consumer<? super T> observer) {
+    Function<T, T> step = result -> {
+      observer.accept(result);
+      return result;
+    };
+    return EXTENSIBLE ? CallFuture.mappingUnseen(source, step) : source.map(step);
   }
 
   /** A Future with the same outcome. */

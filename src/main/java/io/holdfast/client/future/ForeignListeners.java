@@ -7,9 +7,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.impl.future.FutureBase;
 import io.vertx.core.impl.future.FutureImpl;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
@@ -19,14 +24,15 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * Follows a result through Futures that Vert.x has made, to see whether every wait for it has timed out.
  *
- * <p>That is only ever a reason to warn. The program may have kept such a Future, and nothing shows when it polls it,
- * so the result must be delivered. A listener that is not recognised here counts as a receiver.
+ * <p>Then the result goes back. The program may have kept such a Future, and nothing shows when it polls it, so the
+ * call fails instead of waiting for its return. A listener that is not recognised here counts as a receiver.
  */
 @ApiStatus.Internal
 public final class ForeignListeners {
   /** A busy program, whose calls do not wait, must not pay for its long chains. */
-  private static final int MOST_STEPS_IF_BUSY = 8;
+  private static final int MOST_STEPS_IF_BUSY = 16;
   private static final int MOST_STEPS = 256;
+  private static final long LEAST_WAIT_MS = 20; // a thread that awaits an older call is parked by now
   private static final Field LISTENER = listenerField(); // null if Vert.x does not show it
   /** What a lambda of the Futures themselves has captured. The last field is where it passes the result. */
   private static final ClassValue<Field[]> CAPTURED = new PerClass<>(type -> {
@@ -36,11 +42,27 @@ public final class ForeignListeners {
         : Arrays.stream(type.getDeclaredFields()).filter(Field::trySetAccessible).toArray(Field[]::new);
   });
 
+  private static final Set<String> STEPS = Set.of("Composition", "Transformation", "Mapping");
+  /** The steps of chains that have taken something. Stopping before one of them would strand that. */
+  private static final Map<Future<?>, Boolean> TO_FINISH = Collections.synchronizedMap(new WeakHashMap<>());
+  /** The Futures that had timed out, with the time at which a result first went back because of them. */
+  private static final Map<Future<?>, Long> TIMED_OUT = Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** What becomes of a result. */
+  public enum Fate {
+    DELIVERED,
+    /** It goes back, and the call fails. */
+    REFUSED,
+    /** It goes back, and the call stays open: the chain retries after a failure, and would do so for ever. */
+    REFUSED_AGAIN
+  }
+
+  private final List<Future<?>> steps = new ArrayList<>(0);
+  private final List<Future<?>> timedOut = new ArrayList<>(0);
   private final boolean hasWaited;
   private final Runnable warn;
   private int stepsLeft;
   private boolean isPart; // of a CompositeFuture
-  private boolean foundTimeout;
   private Future<?> awaited;
 
   private ForeignListeners(boolean hasWaited, Runnable warn) {
@@ -52,18 +74,20 @@ public final class ForeignListeners {
   /**
    * Must be called before the Future completes.
    *
-   * @param hasWaited whether the call is so old that a thread which awaits it is parked by now
+   * @param beganMs when the program made the call
+   * @param warn runs if a result that is delivered turns out to have no receiver
    */
-  public static void check(Future<?> call, boolean hasWaited, Runnable warn) {
-    ForeignListeners walk = new ForeignListeners(hasWaited, warn);
-    if (LISTENER == null || walk.hasReceiver(call, false)) {
-      return;
-    }
-    if (walk.awaited != null) {
+  public static Fate check(Future<?> call, long beganMs, long nowMs, Runnable warn) {
+    ForeignListeners walk = new ForeignListeners(nowMs - beganMs >= LEAST_WAIT_MS, warn);
+    boolean isReceived = LISTENER == null || walk.hasReceiver(call, false);
+    if (!isReceived && walk.awaited != null) {
       walk.warnUnlessAThreadWakes();
-    } else if (walk.foundTimeout) {
-      warn.run();
+    } else if (!isReceived && !walk.timedOut.isEmpty()) {
+      Long firstMs = TIMED_OUT.putIfAbsent(walk.timedOut.get(0), nowMs);
+      return firstMs != null && beganMs >= firstMs ? Fate.REFUSED_AGAIN : Fate.REFUSED;
     }
+    walk.steps.forEach(step -> TO_FINISH.put(step, true));
+    return Fate.DELIVERED;
   }
 
   private boolean hasReceiver(Future<?> future, boolean isForeign) {
@@ -74,8 +98,21 @@ public final class ForeignListeners {
         listener = List.copyOf(several);
       }
     }
-    return listener instanceof List<?> several ? several.stream().anyMatch(each -> receives(each, future, isForeign))
-        : receives(listener, future, isForeign);
+    for (Object each : listener instanceof List<?> several ? several : Collections.singletonList(listener)) {
+      if (hasToRun(each) || receives(each, future, isForeign)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Notes a step that is yet to run. Returns true if its chain has taken something before. */
+  private boolean hasToRun(Object listener) {
+    if (!(listener instanceof FutureImpl<?> step && STEPS.contains(step.getClass().getSimpleName()))) {
+      return false;
+    }
+    steps.add(step);
+    return TO_FINISH.containsKey(step);
   }
 
   private boolean receives(Object listener, Future<?> source, boolean isForeign) {
@@ -87,9 +124,9 @@ public final class ForeignListeners {
       awaited = source;
       return !(isForeign && hasWaited);
     } else if (listener instanceof CompletableFuture<?> stage) {
-      foundTimeout = true;
+      timedOut.add(source);
       return stage instanceof CallStage || !stage.isDone();
-    } else if (listener instanceof CallFuture.PromiseWatch) {
+    } else if (listener instanceof CallFuture.PromiseWatch || listener instanceof CallFuture.FailureWatch) {
       return false;
     }
     Field[] captured = CAPTURED.get(listener.getClass());
@@ -99,8 +136,12 @@ public final class ForeignListeners {
 
   private boolean passesOn(FutureImpl<?> next, boolean isForeign) {
     if (next instanceof CallFuture<?> own ? own.isSettled() : next.isComplete()) {
-      foundTimeout |= isForeign;
+      if (isForeign) {
+        timedOut.add(next);
+      }
       return false;
+    } else if (next instanceof CallFuture<?> own && own.interest != null && own.interest.isFinishing()) {
+      return true;
     }
     if (isPart && next instanceof Promise) { // the other parts may come too late
       next.onFailure(why -> {

@@ -86,6 +86,11 @@ public final class Interest {
     return overdue;
   }
 
+  /** Whether the program has given up here, and the chain runs to its end all the same. */
+  synchronized boolean isFinishing() {
+    return listeners <= 0 && (downstream & GIVEN_UP) != 0 && !unwanted;
+  }
+
   private void markOverdue() {
     for (Interest link = this; link != null && !link.overdue; link = link.source) {
       link.overdue = true;

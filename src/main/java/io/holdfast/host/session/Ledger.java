@@ -410,7 +410,7 @@ public final class Ledger implements SessionLedger {
   }
 
   static Denied ended() {
-    return new Denied("the session of this call is unknown or has ended; open a new one");
+    return Call.sessionEnded();
   }
 
   // ---------------------------------------------------------------- what objects ask

@@ -71,7 +71,7 @@ public final class ObjectSessions {
       return known;
     }
     if (!live.host.sessions().enlist(session, member)) {
-      throw new Denied("this call's session is unknown or has ended; open a new one");
+      throw Call.sessionEnded();
     }
     ObjectSession added = findOrAdd(session);
     added.isAway(live.host.sessions().isAway(session)); // it may have gone before it could be told

@@ -1,0 +1,55 @@
+'use strict';
+// The host gives a batch to one object after the other, so a later call would overtake it. Such calls wait here.
+
+const LONGEST_CLOSE_MS = 2_000;
+
+/** A client's unanswered batches over several objects. */
+class OpenBatches {
+  #latest = new Map(); // by the name of an object, or by its target: resolves when its latest batch is answered
+
+  /**
+   * @param {any} target
+   * @returns {Promise<unknown> | undefined} what a call of that object has to wait for
+   */
+  before(target) {
+    if (this.#latest.size === 0) return undefined;
+    return this.#latest.get(target.name) ?? this.#latest.get(target);
+  }
+
+  /**
+   * Sends a batch when the earlier ones of its objects are answered.
+   *
+   * @template T
+   * @param {any[]} targets
+   * @param {() => Promise<T>} send
+   * @returns {Promise<T>}
+   */
+  run(targets, send) {
+    const earlier = targets.map((target) => this.before(target)).filter(Boolean);
+    const answer = earlier.length === 0 ? send() : Promise.all(earlier).then(send);
+    const ended = answer.then(() => {}, () => {});
+    const keys = targets.filter(({ name }) => name !== '').flatMap((target) => [target, target.name ?? target]);
+    keys.forEach((key) => this.#latest.set(key, ended));
+    ended.then(() => keys.forEach((key) => this.#latest.get(key) === ended && this.#latest.delete(key)));
+    return answer;
+  }
+
+  /**
+   * Closes the client when the calls that wait here have left.
+   *
+   * @param {() => Promise<void>} close
+   * @returns {Promise<void>}
+   */
+  closeAfter(close) {
+    if (this.#latest.size === 0) return close();
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, LONGEST_CLOSE_MS);
+      Promise.all(this.#latest.values()).then(() => {
+        clearTimeout(timer);
+        setImmediate(resolve);
+      });
+    }).then(close);
+  }
+}
+
+module.exports = { OpenBatches };
