@@ -173,7 +173,7 @@ def attach(manager, at, processes=None):
     Pools run their tasks in so many other processes; None means one for each processor."""
     name, authkey = type(manager).__name__, trimmed(bytes(manager._authkey))
     functions = ("functions", None, name, at, authkey, sys.path, None)
-    threading.Thread(target=supervise, args=([functions] * (processes or os.cpu_count()),), daemon=True).start()
+    threading.Thread(target=supervise, args=([functions] * (processes or usable_processors()),), daemon=True).start()
     registry, classes = of_manager(type(manager))
     host = Host(at, authkey)
     Objects(host, "%s-%d" % (name, os.getpid()), with_pool(host, registry), classes, ()).run(lambda: None)
@@ -198,7 +198,7 @@ def processes_for(options: argparse.Namespace, authkey: bytes, path: list, bridg
     at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
     about = (options.code, options.name or options.code, at, authkey, path, bridge)
     # what a manager class returns may be one object for all clients, so one process has it
-    count = os.cpu_count() if options.processes is None else options.processes
+    count = usable_processors() if options.processes is None else options.processes
     kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
     kinds = ["dev"] if options.dev else kinds
     latches = latches_for(kinds)

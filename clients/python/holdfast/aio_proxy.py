@@ -3,8 +3,8 @@ import asyncio
 import contextlib
 from typing import Any, AsyncIterator, Callable, Coroutine, Dict, Generator, List, Optional, Tuple, TypeVar
 
-from .comparisons import Steps, class_to_compare, comparison, holding
-from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge
+from .comparisons import COMPARED, Steps, class_to_compare, comparison, has_contents, holding
+from .errors import CannotCompare, HoldfastError, NoSuchObject, ObjectGone, TooLarge
 from .natives import class_for_isinstance
 from .pages import Pages
 from .protocol import INCARNATION, Call, prefix_of
@@ -85,7 +85,7 @@ class Proxy:
             if kind is not None or self._prefix in self._line.turns:
                 async with _turn(self._line.turns, self._prefix):
                     if kind is not None:
-                        steps = comparison(kind, self._at.type, op, args, self._line.session.opener)
+                        steps = comparison(kind, self._at, op, args, self._line.session.opener)
                         return await self._in_steps(steps, rest, args)
         line, call = self._line, Call(self._prefix, op, rest, self._timeout, self._at.incarnation)
         line.post(call)  # as line.call() does, which would be one more coroutine
@@ -105,6 +105,11 @@ class Proxy:
             if is_step:
                 raise
             return await self._in_pages(Pages(self._at.type, op, args, refusal))
+        except CannotCompare:
+            if is_step or not has_contents(self._at):
+                raise
+            async with _turn(line.turns, self._prefix):
+                return await self._in_steps(comparison(None, self._at, op, args, line.session.opener), rest, args)
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result
@@ -120,7 +125,7 @@ class Proxy:
                 return done.value
             try:
                 sent = rest if args is given else '","args":' + encoded(args) + self._tail
-                go_on, outcome = steps.send, await self._run(op, sent, is_step=True)
+                go_on, outcome = steps.send, await self._run(op, sent + COMPARED, is_step=True)
             except Exception as error:
                 go_on, outcome = steps.throw, error
 

@@ -1,24 +1,30 @@
 """Calls that compare instances with an equality of their own. This module does no I/O: it yields calls.
 
 The client reads what is stored, and uses Python's ==. To change something, it then passes the stored value in place of
-the program's. So the host still changes it atomically, and keys are stored as all versions store them."""
+the program's. So the host still changes it atomically, and keys are stored as all versions store them.
+Where the client cannot know Python's answer either, the call raises TypeError.
+
+A call that states what it expects, such as compare_and_set, compares data. With ==, it would overwrite the changes that
+others have made to fields which == ignores."""
 import contextlib
 import itertools
 import operator
 import sys
-from typing import Any, Callable, Collection, Dict, Generator, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Sequence, Tuple
 
 from .actor_names import proxy_type
 from .errors import Cancelled, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
-from .outages import tell
-from .own_equality import (base_value_of, class_that_equals_others, equals_only_itself, may_pass_for_base_value,
+from .own_equality import (class_like_plain_in, class_that_equals_others, class_with_own_order_in, equals_only_itself,
                            name_of, unusual_class_in)
-from .values import Opener, Reference, encoded, pickled
+from .values import PLAIN, Opener, Reference, encoded, pickled
 
 MOST_ITEMS = 100_000  # that the client reads of a list for one search
 PREFIXES = (64, 4_096, MOST_ITEMS + 1)  # of a list. Each read is a snapshot, which pages would not be
-MOST_KEYS = 256  # each new key reads them all, so filling a dict takes quadratic time up to here
+MOST_KEYS = 10_000  # each new key reads them all, so filling a dict takes quadratic time up to here
 MOST_HOLDING = 10_000
+# The field of each step, with which the host goes by the data: see Nestable.java. The space tells it from the holder of
+# a lock, which a signal handler cannot send over a spare connection.
+COMPARED = ', "holder":"$compared"'
 
 Args = Tuple[Any, ...]
 Steps = Generator[Tuple[str, Args], Any, Any]  # yields calls, gets their results or errors, and returns the result
@@ -48,51 +54,69 @@ NEW_ITEMS: Dict[str, Place] = {"append": (0, ONE), "insert": (1, ONE), "set": (1
                                "extend": (0, MANY), "set_range": (1, MANY), "set_slice": (3, MANY)}
 # The position of the argument that an operation compares with stored values.
 VALUES: Dict[str, Dict[str, int]] = {
-    "list": {**_each("contains count index remove", 0), **_each("compare compare_and_set", 1)},
-    "dict": _each("compare compare_and_set remove_if", 1),
-    "namespace": {"compare_and_set": 1}, "value": {"compare_and_set": 0}}
+    "list": {**_each("contains count index remove", 0), "compare": 1}, "dict": {"compare": 1}}
 _OPERATORS = {"==": operator.eq, "!=": operator.ne, "<": operator.lt, "<=": operator.le, ">": operator.gt,
               ">=": operator.ge}
 _CONTAINERS = (list, tuple, set, frozenset, dict)
 _OF_THE_CALL = (Cancelled, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout)  # errors of any call, also a read
-_warned: Set[str] = set()  # the names of classes
 _REPICKLED = "a stored instance has other data after unpickling, or has a nan"
 
 
 class _CannotKnow(Exception):
-    """Says why the host's answer has to do."""
+    """Says why the client cannot give Python's answer."""
 
 
-def warn(kind: type, why: str) -> None:
-    """Once for each class. It is a line in the log, because a program may turn Python's warnings into errors."""
-    name = name_of(kind)
-    if name not in _warned:
-        _warned.add(name)
-        tell("instances of %s are compared by their pickled data, and not by their own ==, because %s. The answer may "
-             "differ from that of multiprocessing. To be safe, compare a plain value, such as an id", name, why)
+class _EqualKeys(_CannotKnow):
+    """An object has two keys that are one for Python."""
+
+
+def _refusal(kind: Optional[type], why: object) -> TypeError:
+    what = "these values" if kind is None else "instances of " + name_of(kind)
+    return TypeError("the host cannot compare %s as Python does, and neither can this client, because %s. Use a plain "
+                     "value instead, such as an id" % (what, why))
+
+
+def has_contents(at: Reference) -> bool:
+    """Whether CannotCompare is the host's own answer, and no exception from inside a method."""
+    return proxy_type(at) in ("dict", "list", "set")
 
 
 def leave_to_host(at: Reference, op: str, args: Args, where: str) -> None:
-    """For a call that cannot wait for other calls."""
+    """For a call that cannot wait for other calls. Raises TypeError if the host's answer may be wrong."""
     kind = class_to_compare(at, op, args)
     if kind is not None:
-        warn(kind, "the call is part of a %s" % where)
+        raise _refusal(kind, "a call in a %s cannot read the stored values first" % where)
 
 
 def filling_of(type: str, fill: Args, opener: Opener) -> Tuple[str, str]:
     """The operation that fills a new object, and its encoded arguments. Of equal keys, the first one stays."""
-    op, args = fill[0], fill[1:]
-    arguments, place = encoded(args), KEYS.get(type, {}).get(op)
-    if place is not None and (kind := unusual_class_in(_values_at(place, args))) is not None:
-        first: Dict[Any, Any] = {}
-        try:
-            copies = iter(_copies(_values_at(place, args), opener))
-            with _running_their_code():
-                arguments = encoded(_replaced(place, args, lambda key: first.setdefault(next(copies), key)))
-            _require_distinct(first)
-        except _CannotKnow as why:
-            warn(kind, str(why))
-    return op, arguments
+    op, args = fill[0], _without_keywords(type, fill[0], fill[1:])
+    place = KEYS.get(type, {}).get(op)
+    keys = () if place is None else _values_at(place, args)
+    if place is None or PLAIN.issuperset(each.__class__ for each in keys):
+        return op, encoded(fill[1:])
+    _require_hashable(keys)
+    kind = unusual_class_in(keys)
+    first: Dict[Any, Any] = {}
+    try:
+        copies = iter(keys if kind is None else _key_copies(keys, opener))
+    except _CannotKnow as why:
+        raise _refusal(kind, why) from why.__cause__
+    return op, encoded(_replaced(place, args, lambda key: first.setdefault(next(copies), key))) + COMPARED
+
+
+def _without_keywords(type: str, op: str, args: Args) -> Args:
+    """Those of a dict's update are keys, too."""
+    if (type, op) != ("dict", "update") or len(args) != 2 or not args[1] or not isinstance(args[0], _CONTAINERS):
+        return args
+    return [*(args[0].items() if isinstance(args[0], dict) else args[0]), *args[1].items()], {}
+
+
+def _require_hashable(keys: Sequence[Any]) -> None:
+    """The host knows that only of built-in types, and a set may look for a set."""
+    for key in keys:
+        if type(key) not in (list, dict, set):
+            hash(key)
 
 
 def note_stored(at: Reference, op: str, args: Args) -> None:
@@ -113,11 +137,14 @@ def class_to_compare(at: Reference, op: str, args: Args) -> Optional[type]:
     type = proxy_type(at)
     if type not in VALUES and type not in KEYS:
         return None
-    note_stored(at, op, args)
+    if type == "list":
+        note_stored(at, op, args)
+    elif op in KEYS[type]:
+        _require_hashable(_values_at(KEYS[type][op], args))
     if op in ("at", "get_at"):
         kind = unusual_class_in(_compared_at_path(args))
         if kind is not None:
-            warn(kind, "the call has a path")
+            raise _refusal(kind, "a call with a path cannot read the stored values first")
         return None
     compared = _compared(type, op, args)
     kind = unusual_class_in(compared)
@@ -151,6 +178,17 @@ def _values_at(place: Place, args: Args) -> Sequence[Any]:
     return list(given)
 
 
+def _shows_its_keys(place: Place, args: Args) -> bool:
+    """Whether `_values_at` finds all that the host does, which also iterates over a text or a range."""
+    position, shape = place
+    given = args[position]
+    if shape == ONE or not isinstance(given, _CONTAINERS):
+        return shape == ONE
+    if shape == SEVERAL_SETS:
+        return all(isinstance(each, _CONTAINERS) for each in given)
+    return shape == MANY or isinstance(given, dict) or all(map(_is_pair, given))
+
+
 def _is_pair(value: Any) -> bool:
     return isinstance(value, (list, tuple)) and len(value) == 2
 
@@ -176,37 +214,46 @@ def _replaced(place: Place, args: Args, other: Callable[[Any], Any]) -> Args:
     return (*args[:position], given, *args[position + 1:])
 
 
-def comparison(kind: type, type: str, op: str, args: Args, opener: Opener) -> Steps:
-    """The calls that replace one for which `class_to_compare` has returned this class."""
-    place, position = KEYS.get(type, {}).get(op), VALUES.get(type, {}).get(op)
+def comparison(kind: Optional[type], at: Reference, op: str, args: Args, opener: Opener) -> Steps:
+    """The calls that replace one that the host cannot answer alone. Each needs the field COMPARED.
+
+    @param kind: what `class_to_compare` has returned; None if the host has refused the call"""
+    place, position = KEYS.get(at.type, {}).get(op), VALUES.get(at.type, {}).get(op)
     expected_size = None
     try:
         if place is not None:
-            args, expected_size = yield from _with_stored_keys(kind, type, place, args, opener)
-        if position is not None and position < len(args):
+            args = _without_keywords(at.type, op, args)
+            if kind is None and not _shows_its_keys(place, args):
+                raise _CannotKnow("the keys are not in a list, tuple, set or dict")
+            args, expected_size = yield from _with_stored_keys(at.type, place, args, opener)
+        elif position is not None and position < len(args):
             value, = _copies([args[position]], opener)
-            if op == "compare":
-                return (yield from _compare(args[0], value))
-            if op in ("compare_and_set", "remove_if"):
-                return (yield from _change_if_equal(type, op, args, position, value))
-            return (yield from _search(op, value, *args[1:]))
+            return (yield from _compare(args[0], value) if op == "compare" else _search(op, value, *args[1:]))
+        elif op == "sort":
+            if (kind := class_with_own_order_in((yield from _contents()))) is not None:
+                raise TypeError("the host cannot sort by the order of %s; write proxy[:] = sorted(proxy[:])"
+                                % name_of(kind))
+        elif kind is None:
+            raise _CannotKnow("a call in a batch or with a path cannot read the stored values first")
     except _CannotKnow as why:
-        warn(kind, str(why))
+        raise _refusal(kind, why) from why.__cause__
     result = yield op, args
+    note_stored(at, op, args)
     if expected_size is not None and op in ADDS_KEYS:
-        try:  # another client may just have added an equal key with other data
+        try:
             if (yield from _read("length")) != expected_size:
-                yield from _stored_keys(type)
-        except _CannotKnow as why:
-            warn(kind, str(why))
-        except _OF_THE_CALL:
+                yield from _stored_keys(at.type)
+        except _EqualKeys:
+            raise TypeError("%s() has run, but another client has just added an equal key with other data. Remove one "
+                            "of them, and use a plain key, such as an id, or a lock" % op) from None
+        except (_CannotKnow, *_OF_THE_CALL):
             pass  # the call itself has succeeded
     return result
 
 
 @contextlib.contextmanager
 def _running_their_code() -> Iterator[None]:
-    """The call itself has succeeded, so an error in the code of the user must not fail it."""
+    """Tells an error in the code of the user from those of calls."""
     try:
         yield
     except _CannotKnow:
@@ -234,9 +281,16 @@ def _copies(values: Sequence[Any], opener: Opener) -> List[Any]:
             if opener.instances:
                 raise
             raise _CannotKnow("this manager lacks instances=True") from None
-        if one != other:  # programs rely on finding these by their data
+        if one != other:
             raise _CannotKnow("an instance does not equal its own copy, so multiprocessing would never find it")
     return list(one)
+
+
+def _key_copies(keys: Sequence[Any], opener: Opener) -> List[Any]:
+    """Other processes do not know what this one has stored, so the host must be right about their plain keys."""
+    if (kind := class_like_plain_in(keys)) is not None:
+        raise _CannotKnow("only the class %s knows which plain keys it equals" % name_of(kind))
+    return _copies(keys, opener)
 
 
 def _search(op: str, item: Any, start: Any = 0, stop: Any = sys.maxsize) -> Steps:
@@ -276,30 +330,16 @@ def _new_attempt(stored: Args, tried: Optional[str]) -> str:
     return attempt
 
 
-def _compare(sign: Any, other: Any) -> Steps:
+def _contents() -> Steps:
     if (yield from _read("length")) > MOST_ITEMS:
         raise _CannotKnow("the object has more than %d items" % MOST_ITEMS)
-    contents = yield from _read("copy")
+    return (yield from _read("copy"))
+
+
+def _compare(sign: Any, other: Any) -> Steps:
+    contents = yield from _contents()
     with _running_their_code():
         return bool(_OPERATORS[sign](contents, other))
-
-
-def _change_if_equal(type: str, op: str, args: Args, position: int, expected: Any) -> Steps:
-    tried = None
-    while not (yield op, args):
-        try:
-            stored = yield from _read("get_item" if type == "dict" else "get", *args[:position])
-        except _CannotKnow as why:
-            if isinstance(why.__cause__, LookupError) or type == "namespace" and not (
-                    yield from _read("contains", args[0])):
-                return False
-            raise
-        with _running_their_code():
-            if not stored == expected:
-                return False
-        tried = _new_attempt((stored,), tried)
-        args = (*args[:position], stored, *args[position + 1:])
-    return True
 
 
 def _stored_keys(type: str) -> Steps:
@@ -310,31 +350,23 @@ def _stored_keys(type: str) -> Steps:
     with _running_their_code():
         stored = {key: key for key in keys}
     if len(stored) < len(keys):
-        raise _CannotKnow("the %s has equal keys with different data" % type)
+        raise _EqualKeys("the %s has equal keys with different data" % type)
     return stored
 
 
-def _require_distinct(keys: Collection[Any]) -> None:
-    """Of keys that differ in Python."""
-    with _running_their_code():
-        if len(set(map(base_value_of, keys))) < len(keys):
-            raise _CannotKnow("as a key, such an instance counts as its base value, which is also a key here")
-
-
-def _with_stored_keys(kind: type, type: str, place: Place, args: Args, opener: Opener) -> Steps:
+def _with_stored_keys(type: str, place: Place, args: Args, opener: Opener) -> Steps:
     """@return the arguments with the stored key for each that has one, and the size once the others are added"""
     keys = _values_at(place, args)
-    copies = _copies(keys, opener)
-    if not keys or place[1] == ONE and not may_pass_for_base_value(kind) and (yield "contains", (keys[0],)):
+    copies = _key_copies(keys, opener)
+    if not keys or place[1] == ONE and (yield from _read("contains", keys[0])):
         return args, None
     stored = yield from _stored_keys(type)
     size = len(stored)
     with _running_their_code():
         chosen = [stored.setdefault(copy, key) for copy, key in zip(copies, keys)]
-    _require_distinct(stored)
     changed = [new for key, new in zip(keys, chosen) if new is not key and encoded((new,)) != encoded((key,))]
     if changed:
-        if place[1] == ONE and not (yield "contains", (chosen[0],)):
+        if place[1] == ONE and not (yield from _read("contains", chosen[0])):
             raise _CannotKnow(_REPICKLED)
         remaining = iter(chosen)
         with _running_their_code():

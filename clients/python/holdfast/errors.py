@@ -106,6 +106,10 @@ class Failed(HoldfastError):
         return "%s: %s" % (self.type, self.message)
 
 
+class CannotCompare(TypeError):
+    """The answer depends on the classes of the values, which the host does not have. The call had no effect."""
+
+
 class RemoteTraceback(Exception):
     """The cause of an exception that was raised elsewhere: shows its traceback there."""
 
@@ -132,7 +136,8 @@ BY_CODE: Dict[str, Type[HoldfastError]] = {
     for each in (NoSuchObject, WrongType, ObjectGone, NoSuchOperation, BadArguments, Empty, Full, NotOwner, StaleToken,
                  Broken, Gap, Timeout, Cancelled, Denied, TooLarge, Unavailable, Unknown)}
 
-_OTHERS: Dict[str, Type[Exception]] = {"BrokenBarrierError": threading.BrokenBarrierError, "ShutDown": ShutDown}
+_OTHERS: Dict[str, Type[Exception]] = {"BrokenBarrierError": threading.BrokenBarrierError, "ShutDown": ShutDown,
+                                       "CannotCompare": CannotCompare}
 
 
 def _native(name: str) -> Optional[Type[Exception]]:

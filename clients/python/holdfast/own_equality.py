@@ -7,16 +7,17 @@ import functools
 import pickle
 import sys
 import types
-from typing import Any, Collection, FrozenSet, Optional
+from typing import Any, Callable, Collection, FrozenSet, Optional
 
 from .values import PLAIN, PROTOCOL
 
 # The host knows the equality of these classes, and of all that is in them.
 _KNOWN = frozenset((
     "builtins.complex", "builtins.ellipsis", "builtins.NotImplementedType", "datetime.date", "datetime.timedelta",
-    "datetime.timezone", "decimal.Decimal", "fractions.Fraction", "uuid.UUID", "ipaddress.IPv4Address",
+    "datetime.timezone", "uuid.UUID", "ipaddress.IPv4Address",
     "ipaddress.IPv6Address", "ipaddress.IPv4Network", "ipaddress.IPv6Network", "numpy.float64", "numpy.float32",
-    "numpy.bool", "numpy.bool_", "numpy.str_",
+    "numpy.bool", "numpy.bool_", "numpy.str_", "numpy.bytes_", "numpy.complex128", "time.struct_time",
+    "collections.UserString",
     *("numpy.%sint%d" % (sign, 8 << n) for sign in ("", "u") for n in range(4)),
     # since 3.13, a path is pickled in the pieces from which it was made
     *(("pathlib.PosixPath", "pathlib.PurePosixPath") if sys.version_info < (3, 13) else ())))
@@ -24,6 +25,9 @@ _KNOWN = frozenset((
 _CONTAINERS = frozenset((
     "builtins.bytearray", "builtins.dict", "builtins.frozenset", "builtins.list", "builtins.set", "builtins.tuple",
     "collections.OrderedDict", "collections.defaultdict", "collections.deque", "types.SimpleNamespace"))
+_NUMBERS = frozenset(("decimal.Decimal", "fractions.Fraction"))  # known up to a length: see PythonNumber.java
+_MOST_DIGITS, _MOST_BITS = 400, 1_329
+_ZONES = frozenset(("datetime.timezone", "zoneinfo.ZoneInfo", "pydantic_core._pydantic_core.TzInfo"))
 _BY_NAME = (type, types.FunctionType, types.BuiltinFunctionType)
 
 
@@ -34,24 +38,34 @@ class _Found(Exception):
 class _Walk(pickle.Pickler):
     """Visits all that would be sent."""
 
-    def __init__(self) -> None:
+    def __init__(self, is_sought: Callable[[Any], bool]) -> None:
         super().__init__(types.SimpleNamespace(write=id), PROTOCOL)
+        self._is_sought = is_sought
 
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, _BY_NAME):
             return NotImplemented
         if _is_known(value):
             return int, ()  # its parts do not matter
-        if not _compares_contents(value):
+        if not _compares_contents(value) and self._is_sought(value):
             raise _Found(type(value))
         return NotImplemented
 
 
 def unusual_class_in(values: Collection[Any]) -> Optional[type]:
     """The class of the first instance with an equality of its own, at any depth."""
+    return _class_in(values, lambda _: True)
+
+
+def class_like_plain_in(keys: Collection[Any]) -> Optional[type]:
+    """The class of the first instance, at any depth, for which plain keys would get a wrong answer from the host."""
+    return _class_in(keys, _passes_for_plain)
+
+
+def _class_in(values: Collection[Any], is_sought: Callable[[Any], bool]) -> Optional[type]:
     if not PLAIN.issuperset(map(type, values)):
         try:
-            _Walk().dump(list(values))
+            _Walk(is_sought).dump(list(values))
         except _Found as found:
             return found.args[0]  # type: ignore[no-any-return]
     return None
@@ -67,28 +81,27 @@ def class_that_equals_others(values: Collection[Any]) -> Optional[type]:
     return None
 
 
-def base_value_of(key: Any) -> Any:
-    """Equal for keys that the host cannot tell apart: it takes a subclass of a built-in type for its base value."""
-    kind: Any = type(key)
-    if kind in PLAIN or isinstance(key, enum.Enum):
-        return key
-    for base in str, bytes, int, float:
-        if isinstance(key, base):
-            return base.__getnewargs__(key)[0]  # type: ignore[arg-type]
-    if isinstance(key, tuple) and hasattr(kind, "_fields") and len(key) == 1:
-        return base_value_of(key[0])
-    fields = _compared_fields(kind)
-    if fields is not None:
-        return (kind, *(base_value_of(getattr(key, name)) for name in sorted(fields)))
-    for container in tuple, frozenset:
-        if isinstance(key, container):
-            return container(map(base_value_of, key))
-    return key
+def class_with_own_order_in(items: Collection[Any]) -> Optional[type]:
+    """A subclass that the host would sort by its base value, although it has another order."""
+    for item in items:
+        kind: Any = type(item)
+        for base in (str, bytes, int, float, tuple, list):
+            if isinstance(item, base) and not _is_known(item) and any(
+                    getattr(kind, name) is not getattr(base, name) for name in ("__lt__", "__gt__", "__eq__")):
+                return kind  # type: ignore[no-any-return]
+        if isinstance(item, (tuple, list)) and (inner := class_with_own_order_in(item)) is not None:
+            return inner
+    return None
 
 
-def may_pass_for_base_value(kind: type) -> bool:
-    """Whether the host may take an instance and a key that it does not equal for the same key."""
-    return issubclass(kind, (str, bytes, int, float, tuple)) and not issubclass(kind, enum.Enum)
+def _passes_for_plain(value: Any) -> bool:
+    """Whether it and a plain value are one key for Python and two for the host, or the reverse."""
+    if isinstance(value, (str, bytes, int, float, tuple)) or name_of(type(value)) in _NUMBERS:
+        return True
+    try:
+        return any(type(part) in PLAIN and value == part for part in vars(value).values())
+    except Exception:  # it has no attributes, or its == takes only its own class
+        return False
 
 
 def equals_only_itself(kind: Any) -> bool:
@@ -100,14 +113,22 @@ def name_of(kind: type) -> str:
 
 
 def _is_known(value: Any) -> bool:
+    """Whether the host knows its equality, or refuses each call in which that could matter: see Lookalikes.java."""
     kind: Any = type(value)
     if kind is datetime.datetime:
-        return not value.fold and type(value.tzinfo) in (type(None), datetime.timezone)
+        return value.tzinfo is None or name_of(type(value.tzinfo)) in _ZONES
     if kind is datetime.time:
-        return not value.fold and value.tzinfo is None
-    if isinstance(value, enum.Enum):  # the pickle of an IntEnum does not say that it is an int
-        return equals_only_itself(kind)
-    return name_of(kind) in _KNOWN or hasattr(kind, "_holdfast_reference")
+        return not value.fold and type(value.tzinfo) in (type(None), datetime.timezone)
+    if isinstance(value, enum.Enum):
+        return equals_only_itself(kind) or (
+            kind.__eq__ in (str.__eq__, bytes.__eq__, int.__eq__, float.__eq__) and type(value.value) in PLAIN
+            and value == value.value and value.__reduce_ex__(PROTOCOL) == (kind, (value.value,)))
+    name = name_of(kind)
+    if name == "decimal.Decimal":
+        return len(str(value)) <= _MOST_DIGITS and abs(value.adjusted()) < _MOST_DIGITS
+    if name == "fractions.Fraction":
+        return bool(max(value.numerator.bit_length(), value.denominator.bit_length()) < _MOST_BITS)
+    return name in _KNOWN or hasattr(kind, "_holdfast_reference")
 
 
 def _compares_contents(value: Any) -> bool:
@@ -117,7 +138,8 @@ def _compares_contents(value: Any) -> bool:
     if kind.__reduce_ex__ is not object.__reduce_ex__ or kind.__reduce__ is not object.__reduce__:
         return False
     if kind.__eq__ is tuple.__eq__:
-        return len(value) > 1  # a named tuple with one field is pickled as a subclass of that field's class is
+        # A named tuple with one field is pickled as a subclass of that field's class is.
+        return len(value) > 1 or not hasattr(kind, "_fields")
     if any(kind.__eq__ is each.__eq__ for each in (str, bytes, int, float)):
         return True
     fields = _compared_fields(kind)

@@ -1,7 +1,6 @@
 """multiprocessing's own Pool, whose tasks are run by all workers of a host."""
 import functools
 import importlib
-import os
 import queue
 import threading
 import time
@@ -82,7 +81,7 @@ class Pool(pool.ThreadPool, natives.Pool):
         self._gathers = threading.Event()  # whether the pool's thread sends the tasks of a map
         if processes is None:
             offered = line.call(prefix_of(WORKERS), "offered", '"')
-            processes = sum(worker["code"] for worker in offered["workers"]) or os.cpu_count() or 1
+            processes = sum(each["code"] for each in offered["workers"]) or worker.usable_processors()
         pool.Pool.__init__(self, processes)
         worker.note_pool(self)
 

@@ -54,6 +54,10 @@ class PrivateHost:
 
     def __init__(self, context: Any = None, end_s: Optional[float] = END_S) -> None:
         """@param context: of multiprocessing, for its workers; @param end_s: how long each of them may take to end"""
+        if getattr(multiprocessing.current_process(), "_inheriting", False):
+            raise RuntimeError("a new process has called Manager() while it imported the main module, so it would get "
+                               "a host and objects of its own. Make the manager under `if __name__ == '__main__':`, "
+                               "and pass its proxies to the process")
         self.context, self.end_s = context or multiprocessing, end_s
         self.pid = os.getpid()
         self.key = key_of_private_host()
@@ -154,7 +158,8 @@ class PrivateHost:
                 self.workers.append(private_workers.start_objects(self.context, self.python, self.key, attached, office,
                                                                   self.initializer))
                 return ready, 1
-            wanted = max(0, (processes or os.cpu_count() or 1) - self.functions)
+            processes = processes or importlib.import_module("holdfast.workers").usable_processors()
+            wanted = max(0, processes - self.functions)
             if wanted:
                 self.workers.append(private_workers.start_functions(self.context, self.python, self.key, attached,
                                                                     wanted))

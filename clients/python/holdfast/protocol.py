@@ -277,7 +277,7 @@ class Session:
         self.last_floor = 1  # which it says with its goodbye
         self.dismissed = False  # whether the host has answered the goodbye
         self.is_guest = False  # whether it serves proxies of a private host whose manager is in another process
-        self.host_has_ended = False  # whether that host has stopped listening: it never comes back
+        self.host_has_ended = False  # whether a private host has stopped listening: it never comes back
 
     @property
     def longest_answer(self) -> int:
@@ -522,6 +522,7 @@ class Session:
     def trouble_of(self, error: Exception) -> str:
         """Why an attempt to connect has failed."""
         has_greeted, self.awaits_welcome = self.awaits_welcome, False
+        self.host_has_ended = self.settings.private and isinstance(error, ConnectionRefusedError)
         trouble = (str(error) or type(error).__name__) + (NO_SESSION if has_greeted else "")
         if isinstance(error, BadArguments) or is_tls_failure(error):
             self.lasting_trouble = trouble
@@ -610,8 +611,9 @@ class Session:
 
         @param away_since: when the connection broke; None while there is one"""
         if self.host_has_ended:
-            why = ("the private host at %s has ended. Shut its manager down only after all processes have finished "
-                   "with its objects" % (self.settings,))
+            why = "the private host at %s has ended. %s" % (self.settings, (
+                "Shut its manager down only after all processes have finished with its objects" if self.is_guest else
+                "Its JVM was killed or has crashed, and its objects are gone. Make a new manager"))
             return Unknown("%s may have run: %s" % (call, why)) if call.sent else Unavailable(
                 "%s did not run: %s" % (call, why))
         if call.errand:

@@ -2,8 +2,11 @@
 
 The classes they extend add what Python lacks: each operation of the type, by its own name."""
 # mypy: disable-error-code="no-any-return,override,misc"
+import array
+import contextlib
 import functools
 import itertools
+import time
 from abc import ABCMeta
 from collections.abc import MutableMapping, MutableSequence, MutableSet
 from multiprocessing import managers
@@ -33,7 +36,9 @@ __all__ = ["Array", "Barrier", "BoundedSemaphore", "Condition", "Counter", "Dict
            "Topic", "Value", "operations_of"]
 K = TypeVar("K")
 V = TypeVar("V")
-PAGE = 1_000  # items that an iteration reads at a time
+FIRST_PAGE, PAGE = 16, 1_000  # items that an iteration reads at a time
+QUICK_S = 10e-6  # less than any call takes, so such a step of a loop has neither made a change nor waited for one
+LONGEST_TEXT = 1 << 20  # at which the host cuts a repr
 
 
 @functools.lru_cache(maxsize=1)
@@ -46,6 +51,15 @@ def _warn_of_changed_dict() -> None:
 def _warn_of_tested_method(kind: str, name: str) -> None:
     tell("proxy.%s is always true, because this proxy of a %s takes every name for a method. Call a method that "
          "returns the attribute, or register the class's proxy type with this manager", name, kind)
+
+
+def _text_of(proxy: Proxy) -> str:
+    """The host cuts a long text, and cannot show the instances of a program's classes. A copy can."""
+    text = Proxy.__str__(proxy)
+    if "<python " in text or len(text) >= LONGEST_TEXT:
+        with contextlib.suppress(Exception):  # this program cannot unpickle them, or may not read them
+            return repr(proxy._getvalue())
+    return text
 
 
 class Inner:
@@ -90,6 +104,7 @@ class _Sequence(Proxy):
     """What lists and arrays have in common."""
 
     __slots__ = ()
+    __str__ = _text_of
 
     def __len__(self) -> int:
         return self._call("length")
@@ -115,13 +130,20 @@ class _Sequence(Proxy):
             self._call("delete", index)
 
     def __iter__(self) -> Iterator[Any]:
-        at = 0
+        """Reads ahead only while the steps of the loop are quick, as those of list() are."""
+        at, most, clock = 0, FIRST_PAGE, time.perf_counter
         while True:
-            page = self._call("get_slice", at, at + PAGE)
-            yield from page
-            if len(page) < PAGE:
-                return
-            at += PAGE
+            page, first = self._call("get_slice", at, at + most), at
+            for item in page:
+                at += 1
+                began = clock()
+                yield item
+                if clock() - began > QUICK_S:
+                    break
+            else:
+                if len(page) < most:
+                    return
+            most = min(PAGE, 2 * (at - first))
 
     def __add__(self, other: Any) -> ListOf[Any]:
         return self._call("concat", value_of(other))
@@ -173,14 +195,26 @@ class Array(_Sequence, operations.ArrayOperations, natives.Array):
 
     __slots__ = ()
 
-    def _getvalue(self) -> ListOf[Any]:
-        return self._call("tolist")
+    def __getitem__(self, index: Any) -> Any:
+        found = super().__getitem__(index)
+        return self._as_array(found) if type(found) is list else found
+
+    def __add__(self, other: Any) -> ListOf[Any]:
+        other = value_of(other)
+        return self._call("concat", other.tolist() if isinstance(other, array.array) else other)
+
+    def _getvalue(self) -> Any:
+        return self._as_array(self._call("tolist"))
+
+    def _as_array(self, items: ListOf[Any]) -> Any:
+        return array.array(self._call("typecode"), items)
 
 
 class Dict(operations.DictOperations[K, V], natives.MutableMapping[K, V]):
     """A shared dict."""
 
     __slots__ = ()
+    __str__ = _text_of
 
     def __len__(self) -> int:
         return self._call("length")
@@ -249,6 +283,7 @@ class Set(operations.SetOperations[V], natives.MutableSet[V]):
     """A shared set."""
 
     __slots__ = ()
+    __str__ = _text_of
 
     def __len__(self) -> int:
         return self._call("length")
@@ -393,6 +428,7 @@ class Value(operations.ValueOperations[V], natives.Value):
     """One shared value."""
 
     __slots__ = ()
+    __str__ = _text_of
 
     @property
     def value(self) -> V:
@@ -403,14 +439,16 @@ class Value(operations.ValueOperations[V], natives.Value):
     def value(self, value: V) -> None:
         self._call("set", value)
 
-    def _getvalue(self) -> V:
-        return self._call("get")
+    def _getvalue(self) -> Any:
+        return vars(managers)["Value"](self._call("typecode"), self._call("get"))
 
 
 class Namespace(Proxy, natives.Namespace):
     """Shared attributes. Names that begin with an underscore belong to the proxy itself.
 
     `operations_of(namespace)` has what is no attribute, such as increment()."""
+
+    __str__ = _text_of
 
     def __getattr__(self, name: str) -> Any:
         if name[:1] == "_":

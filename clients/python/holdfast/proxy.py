@@ -6,9 +6,9 @@ import weakref
 from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .comparisons import Steps, class_to_compare, comparison, holding, leave_to_host
+from .comparisons import COMPARED, Steps, class_to_compare, comparison, has_contents, holding, leave_to_host
 from .equality import key_in
-from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
+from .errors import CannotCompare, HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_private_host, salt_of
 from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
@@ -128,12 +128,16 @@ class Proxy:
         kind = class_to_compare(self._at, op, args) if args and (holding or rest[ARGUMENTS_AT] == '"') else None
         if kind is not None:
             if self._line.waits:
-                return self._in_steps(comparison(kind, self._at.type, op, args, self._line.opener))
+                return self._in_steps(comparison(kind, self._at, op, args, self._line.opener))
             leave_to_host(self._at, op, args, "pipeline")
         try:
             return self._request(op, rest)
         except TooLarge as refusal:
             return self._in_pages(Pages(self._at.type, op, args, refusal))
+        except CannotCompare:
+            if not has_contents(self._at):
+                raise
+        return self._in_steps(comparison(None, self._at, op, args, self._line.opener))
 
     def _in_steps(self, steps: Steps) -> Any:
         go_on: Callable[[Any], Any] = steps.send
@@ -144,7 +148,7 @@ class Proxy:
             except StopIteration as done:
                 return done.value
             try:
-                go_on, outcome = steps.send, self._send(op, encoded(args))
+                go_on, outcome = steps.send, self._send(op, encoded(args) + COMPARED)
             except Exception as error:
                 go_on, outcome = steps.throw, error
 

@@ -631,7 +631,6 @@ class Connection:
             return
         except (OSError, EOFError, ValueError, KeyError, TypeError, HoldfastError) as error:
             self.trouble = self.session.trouble_of(error)
-            self.session.host_has_ended = self.session.is_guest and isinstance(error, ConnectionRefusedError)
             if made is not None:
                 made.close()
             return

@@ -2,9 +2,8 @@
 from typing import Any, Dict, List, Optional
 
 from .calls import Answer, collecting, guard_of, guarded, refuse_key_in_batch
-from .comparisons import leave_to_host, warn
+from .comparisons import leave_to_host
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
-from .own_equality import unusual_class_in
 from .protocol import INCARNATION, SEVERAL
 from .proxy import say_why
 from .times import in_ms
@@ -53,8 +52,6 @@ class Together:
         nothing and fails: `together.must(together(alice).add(-5), ">=", 0)`"""
         if not isinstance(result, Part) or result.batch is not self:
             raise TypeError("pass what a call of the batch returned, not %r" % (result,))
-        if (kind := unusual_class_in([value])) is not None:
-            warn(kind, "the call is part of a batch")
         self.calls[result.number]["must"] = {"be": be, "value": in_ms(value) if result._is_time else value}
         return result
 

@@ -93,6 +93,13 @@ def say(text: str, to: int = 2) -> None:
     os.write(to, (text + "\n").encode())  # in one piece, because other processes write there, too
 
 
+def usable_processors() -> int:
+    """How many this process may use, which a container or taskset may limit."""
+    if hasattr(os, "process_cpu_count"):  # from Python 3.13 on. It also follows PYTHON_CPU_COUNT
+        return os.process_cpu_count() or 1
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
 class Worker:
     """Something that is attached to the host for as long as this process lives."""
 
@@ -208,7 +215,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 211, r'''
+_MODULES["holdfast_worker.calls"] = 218, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -284,7 +291,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.containers"] = 287, r'''
+_MODULES["holdfast_worker.containers"] = 294, r'''
 """Gives a list or dict that a method has returned the operations with which clients use the host's own.
 
 Clients choose their proxy by the name of a type, so they call `length` where the object has `__len__`."""
@@ -330,7 +337,7 @@ def as_method(made: object, operation: str, args: Arguments, named: Dict[str, An
     return method, convert(*args), named
 '''
 
-_MODULES["holdfast_worker.deadlocks"] = 333, r'''
+_MODULES["holdfast_worker.deadlocks"] = 340, r'''
 """Proves that only another call of its object can wake a method.
 
 Code can signal a primitive only if it can reach it. So the proof follows all references from the modules, from the
@@ -400,7 +407,8 @@ class _Search:
         self._is_over = is_over
         self._stacks = {each: list(frames_from(top)) for each, top in tops.items()}
         waits = {each: wait_of(each, top) for each, top in tops.items()}
-        self._asleep = {each: id(wait.primitive) for each, wait in waits.items() if wait and not wait.is_timed}
+        self._asleep = {each: id(wait.primitive) for each, wait in waits.items()
+                        if wait and (each == thread or not wait.is_timed)}
         self._goal = self._asleep.get(thread)
         self._asleep[threading.get_ident()] = 0  # it is queued, too
         # The lists of all threads lead to what each thread has, but only for a debugger.
@@ -495,7 +503,7 @@ def _is_of_call(thing: Any, codes: Set[int], variables: Set[int]) -> bool:
     return kind is contextlib._GeneratorContextManager
 '''
 
-_MODULES["holdfast_worker.dev"] = 498, r'''
+_MODULES["holdfast_worker.dev"] = 506, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -633,7 +641,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 636, r'''
+_MODULES["holdfast_worker.forks"] = 644, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -694,7 +702,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 697, r'''
+_MODULES["holdfast_worker.functions"] = 705, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -817,7 +825,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.garbage"] = 820, r'''
+_MODULES["holdfast_worker.garbage"] = 828, r'''
 """Frees objects that are part of a cycle, as each SQLite connection is. An idle process would never collect them."""
 import gc
 import threading
@@ -844,7 +852,7 @@ class Collector:
             time.sleep(REST_FACTOR * (time.thread_time() - began))
 '''
 
-_MODULES["holdfast_worker.keys"] = 847, r'''
+_MODULES["holdfast_worker.keys"] = 855, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -874,7 +882,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 877, r'''
+_MODULES["holdfast_worker.lending"] = 885, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -945,7 +953,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 948, r'''
+_MODULES["holdfast_worker.links"] = 956, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import contextlib
@@ -1108,7 +1116,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 1111, r'''
+_MODULES["holdfast_worker.objects"] = 1119, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import contextlib
@@ -1377,7 +1385,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1380, r'''
+_MODULES["holdfast_worker.offers"] = 1388, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1461,7 +1469,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1464, r'''
+_MODULES["holdfast_worker.option_files"] = 1472, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1536,7 +1544,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1539, r'''
+_MODULES["holdfast_worker.pickles"] = 1547, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1705,7 +1713,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1708, r'''
+_MODULES["holdfast_worker.pools"] = 1716, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1829,7 +1837,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1832, r'''
+_MODULES["holdfast_worker.proxies"] = 1840, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1946,7 +1954,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1949, r'''
+_MODULES["holdfast_worker.readiness"] = 1957, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -2006,7 +2014,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2009, r'''
+_MODULES["holdfast_worker.stops"] = 2017, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2045,7 +2053,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2048, r'''
+_MODULES["holdfast_worker.supervisor"] = 2056, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2171,7 +2179,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2174, r'''
+_MODULES["holdfast_worker.tasks"] = 2182, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2348,7 +2356,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2351, r'''
+_MODULES["holdfast_worker.threads"] = 2359, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2399,7 +2407,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2402, r'''
+_MODULES["holdfast_worker.turns"] = 2410, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2409,7 +2417,7 @@ import time
 import uuid
 from multiprocessing import managers
 from types import SimpleNamespace
-from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
+from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple, Union
 
 from .deadlocks import is_stuck
 from .garbage import REST_FACTOR
@@ -2445,16 +2453,30 @@ def waits_for_signal(thread: int, is_timed: bool) -> bool:
     return frame.f_globals.get("__name__") not in _THREAD_SAFE
 
 
-def place_of_endless_wait(thread: int) -> Optional[Place]:
-    """Where this thread waits without a timeout; None if it does not."""
+def place_of_wait(thread: int, is_timed: bool) -> Optional[Place]:
+    """Where this thread waits with or without a timeout; None if it does not."""
     top = sys._current_frames().get(thread)
     wait = wait_of(thread, top)
-    return tuple((each.f_code, each.f_lineno) for each in frames_from(top)) if wait and not wait.is_timed else None
+    if wait is None or wait.is_timed != is_timed:
+        return None
+    return tuple((each.f_code, each.f_lineno) for each in frames_from(top))
 
 
 def is_thread_safe(method: Method) -> bool:
     owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
     return getattr(method[0], "_concurrent_", owner.__module__ in _THREAD_SAFE) is True
+
+
+class Refusal(NamedTuple):
+    """Why a call does not get its turn."""
+
+    reason: str
+
+    def __bool__(self) -> bool:
+        return False
+
+
+GIVEN_UP = Refusal("the call did not run, because its caller has given up")
 
 
 class Blockers:
@@ -2508,19 +2530,20 @@ class _Turn:
     def __init__(self, call: object, method: Method, ident: str) -> None:
         self.call, self.method, self.ident, self.thread = call, method, ident, threading.get_ident()
         self.moved = threading.Event()  # to one of the first two places of its line, or out of it
+        self.refusal = GIVEN_UP  # if it is out
 
 
 class Turns:
     def __init__(self, blockers: Blockers, only_entry: Callable[[str], object] = lambda ident: None) -> None:
         """@param only_entry: what the worker keeps for an object; None if the object has several lines of calls"""
         self._lock, self._blockers, self._only_entry = threading.Lock(), blockers, only_entry
-        self._deadlocks: Dict[str, Set[Place]] = {}  # that were proved, by the worker's id of their object
+        self._deadlocks: Dict[str, Set[Tuple[Place, bool]]] = {}  # proved, by the id of their object; if timed
         self._rests: Dict[str, float] = {}  # until when, after a proof for that object has failed
         self._lines: Dict[str, List[_Turn]] = {}  # by object; the first call of each runs
 
     @contextlib.contextmanager
-    def taken(self, key: str, call: object, method: Method, ident: str = "") -> Iterator[bool]:
-        """Waits for the turn. Gives False if the caller has given up meanwhile."""
+    def taken(self, key: str, call: object, method: Method, ident: str = "") -> Iterator[Union[bool, Refusal]]:
+        """Waits for the turn. Gives True, or else why the call must not run."""
         if is_thread_safe(method):
             yield True
             return
@@ -2528,7 +2551,7 @@ class Turns:
         with self._lock:
             self._lines.setdefault(key, []).append(turn)
         try:
-            yield self._reached(key, turn)
+            yield self._reached(key, turn) or turn.refusal
         finally:
             self._leave(key, turn)
 
@@ -2559,25 +2582,35 @@ class Turns:
     def _wait_behind(self, key: str, running: _Turn, turn: _Turn) -> None:
         prove_at = time.monotonic() + PROVE_AFTER_S
         while not turn.moved.wait(LOOK_EVERY_S):
-            place = place_of_endless_wait(running.thread)
+            # A wait with a timeout may be for a caller, or a pause in the middle of an update. The class has to say.
+            is_timed = not hasattr(running.method[0], "_concurrent_") and waits_for_signal(running.thread, True)
+            place = place_of_wait(running.thread, is_timed)
             # A program that has got past a deadlock cannot rely on the turn there, so one proof is enough.
-            if self._waits_for_itself(key, running) or place in self._deadlocks.get(running.ident, ()):
+            is_proved = (place, is_timed) in self._deadlocks.get(running.ident, ())
+            if is_proved and is_timed:
+                turn.refusal = Refusal(
+                    "%s() did not run: %s.%s() waits with a timeout for a signal that only another call can give. Set "
+                    "_concurrent_ = True in the class to let calls overlap, or _concurrent_ = False to let them wait"
+                    % (turn.method[1], running.method[0].__name__, running.method[1]))
+                self._leave(key, turn)
+            elif is_proved or self._waits_for_itself(key, running):
                 self._leave(key, running)
             elif place is None:
                 prove_at = time.monotonic() + PROVE_AFTER_S
-                if waits_for_signal(running.thread, is_timed=True):  # it would time out without a hint
+            else:
+                if is_timed:  # without a proof, it would time out without a hint
                     self._blockers.warn(running.method, "waits for a signal with a timeout")
-            elif time.monotonic() > max(prove_at, self._rests.get(running.ident, 0)):
-                self._prove(running, turn, place)
+                if time.monotonic() > max(prove_at, self._rests.get(running.ident, 0)):
+                    self._prove(running, turn, place, is_timed)
 
-    def _prove(self, running: _Turn, turn: _Turn, place: Place) -> None:
+    def _prove(self, running: _Turn, turn: _Turn, place: Place, is_timed: bool) -> None:
         ident, began = running.ident, time.thread_time()
         entry = self._only_entry(ident)
         is_proved = entry is not None and is_stuck(running.thread, entry, turn.moved.is_set)
         if entry is None or self._only_entry(ident) is not entry:
             return
-        if is_proved and not turn.moved.is_set() and place_of_endless_wait(running.thread) == place:
-            self._deadlocks.setdefault(ident, set()).add(place)
+        if is_proved and not turn.moved.is_set() and place_of_wait(running.thread, is_timed) == place:
+            self._deadlocks.setdefault(ident, set()).add((place, is_timed))
         else:
             self._rests[ident] = time.monotonic() + REST_FACTOR * (time.thread_time() - began)
 
@@ -2602,7 +2635,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2605, r'''
+_MODULES["holdfast_worker.waits"] = 2638, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2729,7 +2762,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2732, r'''
+_MODULES["holdfast_worker.backoff"] = 2765, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -2878,7 +2911,7 @@ def attach(manager, at, processes=None):
     Pools run their tasks in so many other processes; None means one for each processor."""
     name, authkey = type(manager).__name__, trimmed(bytes(manager._authkey))
     functions = ("functions", None, name, at, authkey, sys.path, None)
-    threading.Thread(target=supervise, args=([functions] * (processes or os.cpu_count()),), daemon=True).start()
+    threading.Thread(target=supervise, args=([functions] * (processes or usable_processors()),), daemon=True).start()
     registry, classes = of_manager(type(manager))
     host = Host(at, authkey)
     Objects(host, "%s-%d" % (name, os.getpid()), with_pool(host, registry), classes, ()).run(lambda: None)
@@ -2903,7 +2936,7 @@ def processes_for(options: argparse.Namespace, authkey: bytes, path: list, bridg
     at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
     about = (options.code, options.name or options.code, at, authkey, path, bridge)
     # what a manager class returns may be one object for all clients, so one process has it
-    count = os.cpu_count() if options.processes is None else options.processes
+    count = usable_processors() if options.processes is None else options.processes
     kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
     kinds = ["dev"] if options.dev else kinds
     latches = latches_for(kinds)

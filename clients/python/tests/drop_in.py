@@ -403,10 +403,11 @@ def worker_that_outlives_its_manager(manager: Callable[[], Any]) -> Seen:
 
 @WITH_INSTANCES.append
 def instances_with_their_own_equality(m: Any) -> Seen:
-    for stored, equal, other in equals.TRIPLES:
+    for stored, equal, other in equals.TRIPLES + equals.ITEMS:
         items = m.list([0, other, stored, equal, stored])
         yield equal in items, equal in m.list([other]), items.count(equal), items.index(equal), items.index(equal, -2)
         yield items.remove(equal), repr(items[:]), raised(ValueError, m.list([other]).remove, equal)[0]
+    for stored, equal, other in equals.TRIPLES:
         entries = m.dict({stored: 1})
         entries[equal] = 2
         yield equal in entries, other in entries, entries.setdefault(equal, 3), repr(entries.items())

@@ -2,9 +2,11 @@
 import collections
 import dataclasses
 import datetime
+import decimal
 import enum
 import functools
 import pathlib
+import zoneinfo
 from typing import Any, NamedTuple
 
 
@@ -77,6 +79,25 @@ class Suit(enum.Enum):
     HEARTS = 1
 
 
+class Grade(enum.IntEnum):
+    FIRST = 1
+
+
+class Coin(enum.Enum):
+    HEADS = 1
+
+
+@dataclasses.dataclass(frozen=True)
+class Tag:
+    text: str
+
+    def __eq__(self, other: Any) -> bool:
+        return self.text == getattr(other, "text", other)
+
+    def __hash__(self) -> int:
+        return hash(self.text)
+
+
 class Single(NamedTuple):
     only: Any
 
@@ -110,7 +131,25 @@ def noon(hour: int, offset: int) -> datetime.time:
     return datetime.time(hour, tzinfo=datetime.timezone(datetime.timedelta(hours=offset)))
 
 
-# A value, an equal one with other data, and one that differs.
+def meeting(hour: int, zone: str) -> datetime.datetime:
+    return datetime.datetime(2024, 1, 1, hour, tzinfo=zoneinfo.ZoneInfo(zone))
+
+
+# A value, an equal one with other data, and one that differs. The host sees that the first two may be equal.
+ALIKE: list[tuple[Any, Any, Any]] = [
+    (Color.RED, "red", "blue"),
+    ("red", Color.RED, Color.BLUE),
+    (Level.ONE, 1.0, 2),
+    (Level.ONE, Grade.FIRST, Level.TWO),
+    (Pair(Level.ONE, 2), (1, 2), (2, 2)),
+    (Order(Color.RED), Order("red"), Order("blue")),
+    (frozenset([Level.ONE]), frozenset([1]), frozenset([2])),
+    (noon(12, 0), noon(13, 1), noon(12, 1)),
+    (meeting(13, "Europe/Paris"), meeting(12, "Europe/London"), meeting(13, "Europe/London")),
+    (meeting(13, "Europe/Paris"), meeting(13, "Europe/Paris").astimezone(datetime.timezone.utc), meeting(1, "UTC")),
+    (datetime.datetime(2024, 1, 1, fold=1), datetime.datetime(2024, 1, 1), datetime.datetime(2024, 1, 2)),
+]
+# The same where only the client sees that.
 TRIPLES: list[tuple[Any, Any, Any]] = [
     (Job(1), Job(1, tries=1), Job(2)),
     (Job(1, Order(5)), Job(1, "other"), Job(2)),
@@ -118,20 +157,19 @@ TRIPLES: list[tuple[Any, Any, Any]] = [
     (UrgentOrder(1, "a"), UrgentOrder(1, "b"), UrgentOrder(2)),
     (measured(1), Circle(1), Circle(2)),
     (Account(1, "ann"), Account(1, "bob"), Account(2, "ann")),
-    (Word("Tea"), Word("TEA"), Word("milk")),
-    (Word("Tea"), "tea", "milk"),
-    (Level.ONE, 1, 2),
-    ("red", Color.RED, Color.BLUE),
-    (("a",), Single("a"), ("b",)),
     ((1, Job(1)), Pair(1, Job(1, 1)), (1, Job(2))),
     (frozenset([Job(1)]), frozenset([Job(1, 1)]), frozenset([Job(2)])),
-    (noon(12, 0), noon(13, 1), noon(12, 1)),
     (pathlib.PurePosixPath("a/b"), pathlib.PurePosixPath("a", "b"), pathlib.PurePosixPath("a")),
+    *ALIKE,
 ]
-# Two values that differ, but are one key for the host.
-LOOKALIKES: list[tuple[Any, Any]] = [
-    *((each, stricter(type(each))(each)) for each in ("a", b"a", 1, 1.5, (1, 2))), ("a", Single("a"))]
-LOOKALIKES += [tuple(map(wrap, LOOKALIKES[0])) for wrap in (Order, lambda each: (1, frozenset([each])))]
+# The same for items of a list. They cannot be keys.
+ITEMS: list[tuple[Any, Any, Any]] = [
+    (Word("Tea"), Word("TEA"), Word("milk")), (Word("Tea"), "tea", "milk"), (("a",), Single("a"), ("b",)),
+    (Tag("a"), "a", "b"), (decimal.Decimal(10 ** 500), 10 ** 500, 1)]
+# Only their classes know which plain keys these equal.
+NO_KEYS: list[Any] = [*(stricter(type(each))(each) for each in ("a", b"a", 1, 1.5, (1, 2))), Single("a"), Word("a"),
+                      Tag("a"), decimal.Decimal(10 ** 500), Order(Word("a")), (Job(1), frozenset([Word("a")]))]
 # The host compares these alone.
 USUAL: list[Any] = [Order(1), Order((Order("a"), 2.5)), Pair(1, 2), Suit.HEARTS, datetime.date(2024, 1, 1), len, Job,
-                    datetime.datetime(2024, 1, 1, tzinfo=datetime.timezone.utc), collections.OrderedDict(a=[1])]
+                    datetime.datetime(2024, 1, 1, tzinfo=datetime.timezone.utc), collections.OrderedDict(a=[1]),
+                    Level.ONE, Color.RED, meeting(1, "Europe/Paris")]

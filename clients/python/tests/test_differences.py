@@ -3,7 +3,6 @@ import array
 import asyncio
 import contextlib
 import dataclasses
-import decimal
 import functools
 import multiprocessing
 import os
@@ -19,15 +18,18 @@ from unittest import mock
 import holdfast
 from holdfast import aio
 
-from .drop_in import Boss, Clerk, NoBudget, call, office, throw
-from .equals import Job, Level, Single, Suit, noon
+from .drop_in import Boss, Clerk, NoBudget, beside, call, office, throw
+from .equals import Color, Job, Level, Single, Suit, Tag, Word, noon
 from .host import starts_hosts
 from .marks import also_on
+from .programs import said_by
 from .test_released_managers import Invalid, Narrow, Tally
+from .waiting import Inbox
 
 MARKS = [also_on("oldest")]
 Office = office(holdfast.Manager)
 Office.register("Failing", throw)
+Office.register("Inbox", Inbox)
 Office.register("Hidden", Boss, create_method=False)
 Office.register("Narrowed", Tally, type("Narrowed", (Narrow,), {}))
 
@@ -82,6 +84,10 @@ def loop_and_append(items: Any) -> list[Any]:
     return [each for each in items if each != 1 or not items.append(2)]
 
 
+def loop_and_change(items: Any) -> list[Any]:
+    return [each for each in items if not items.__setitem__(-1, each)]
+
+
 def nested(levels: int) -> list[Any]:
     return [nested(levels - 1)] if levels else []
 
@@ -102,20 +108,28 @@ def outcome(row: Callable[[Any], Any], m: Any) -> Any:
 
 # What a program does, what it gets from CPython, and what it gets from us without a warning.
 ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
-    (lambda m: 1 in seen_by_another_process(m.list([Level.ONE])), True, False),
-    (lambda m: "a" in seen_by_another_process(m.dict({Single("a"): 1})), False, True),
-    (lambda m: m.dict().setdefault(Rank(1), 1), TypeError, 1),
-    (lambda m: 10 ** 500 in m.list([decimal.Decimal(10 ** 500)]), True, False),
-    (lambda m: after(m.list([Descending(1), Descending(2)]), "sort"), [2, 1], [1, 2]),
+    (lambda m: "tea" in seen_by_another_process(m.list([Word("Tea")])), True, False),
+    (lambda m: "a" in seen_by_another_process(m.list([Tag("a")])), True, True),
+    (lambda m: 1 in seen_by_another_process(m.list([Level.ONE])), True, True),
+    (lambda m: seen_by_another_process(m.dict({Color.RED: 1})).get("red"), 1, 1),
+    (lambda m: "a" in m.dict({Single("a"): 1}), False, TypeError),
+    (lambda m: m.dict().setdefault(Rank(1), 1), TypeError, TypeError),
+    (lambda m: m.dict().update([((0, Rank(1)), 1)]), TypeError, TypeError),
+    (lambda m: m.list([Descending(1), Descending(2)]).sort(), None, TypeError),
+    (lambda m: m.list([(0, Descending(1)), (0, Descending(2))]).sort(), None, TypeError),
     (lambda m: after(m.list([float("nan"), 1]), "sort")[0] == 1, False, True),
     (lambda m: after(m.dict(), "update", [(1, 2), 3]), {1: 2}, {}),
     (lambda m: after(m.list([2, 1, 3, "a"]), "sort"), [1, 2, 3, "a"], [2, 1, 3, "a"]),
-    (lambda m: loop_and_append(m.list([1])), [1, 2], [1]),
-    (lambda m: str(m.list([Job(1), Suit.HEARTS])), str([Job(1), Suit.HEARTS]),
-     "[<python tests.equals.Job>, <python tests.equals.Suit>]"),
-    (lambda m: len(str(m.list(["a" * 2_000_000]))), 2_000_004, 1_048_576),
-    (lambda m: m.Array("i", [1])[:], array.array("i", [1]), [1]),
-    (lambda m: type(m.Value("i", 1)._getvalue()), managers.Value, int),
+    (lambda m: loop_and_append(m.list([1])), [1, 2], [1, 2]),
+    (lambda m: loop_and_change(m.list([1, 2, 3])), [1, 2, 2], [1, 2, 2]),
+    (lambda m: list(m.list(range(3_000))), list(range(3_000)), list(range(3_000))),
+    (lambda m: str(m.list([Job(1), Suit.HEARTS])), *[str([Job(1), Suit.HEARTS])] * 2),
+    (lambda m: (str(m.Value("o", Job(1))), str(m.Namespace(a=Job(1))), str(m.dict(a=Job(1)))),
+     *[("Value('o', %r)" % Job(1), "Namespace(a=%r)" % Job(1), "{'a': %r}" % Job(1))] * 2),
+    (lambda m: len(str(m.list(["a" * 2_000_000]))), 2_000_004, 2_000_004),
+    (lambda m: m.Array("i", [1])[:], array.array("i", [1]), array.array("i", [1])),
+    (lambda m: m.Array("i", [1])._getvalue(), array.array("i", [1]), array.array("i", [1])),
+    (lambda m: type(m.Value("i", 1)._getvalue()), managers.Value, managers.Value),
     (lambda m: m.Lock().acquire(timeout=-2), ValueError, True),
     (lambda m: isinstance(iter(m.dict()), managers.BaseProxy), True, False),
     (call_back, [], [1]),
@@ -148,9 +162,55 @@ class DifferencesTest(unittest.TestCase):
 
     def test_each_manager_does_what_the_page_says(self) -> None:
         for number, (row, theirs, ours) in enumerate(ROWS):
-            with self.subTest(number), mock.patch.object(holdfast.comparisons, "tell") as tell:
+            with self.subTest(number):
                 self.assertEqual((theirs, ours), (outcome(row, self.standard), outcome(row, self.m)))
-                tell.assert_not_called()
+
+    def test_a_client_of_the_standard_library_gets_an_error_in_place_of_a_miss(self) -> None:
+        name, port = self.m._host.python.rsplit(":", 1)
+        m = managers.SyncManager((name, int(port)), self.m._host.key)
+        m.connect()
+        self.assertRaisesRegex(TypeError, "cannot tell whether 'red'", m.dict({Color.RED: 1}).get, "red")
+        self.assertRaisesRegex(TypeError, "order of its own", m.list([Descending(1), Descending(2)]).sort)
+
+    def test_a_call_for_which_a_method_would_wait_in_vain_is_refused(self) -> None:
+        inbox, begun = self.m.Inbox(), self.m.Queue()
+        beside(inbox.receive, begun)
+        begun.get()
+        self.assertRaisesRegex(managers.RemoteError, "did not run", beside(inbox.post, "a letter"))
+
+    @unittest.skipUnless(hasattr(os, "sched_setaffinity"), "a process cannot choose its processors here")
+    def test_a_pool_has_a_process_for_each_processor_that_the_program_may_use(self) -> None:
+        with mock.patch.multiple(os, cpu_count=lambda: 3, sched_getaffinity=lambda pid: {0}), \
+                holdfast.Manager() as m, m.Pool():
+            self.assertEqual(1, m._host.functions)
+
+    def test_a_new_process_does_not_get_a_manager_of_its_own_by_importing_the_main_module(self) -> None:
+        self.assertRegex(said_by("""
+            import multiprocessing, holdfast
+            if __name__ == "__main__":
+                for method in {"spawn", "forkserver"} & set(multiprocessing.get_all_start_methods()):
+                    child = multiprocessing.get_context(method).Process(target=print, args=("it runs",))
+                    child.start()
+                    child.join()
+            else:
+                holdfast.Manager()
+            """), r"(?s)^(?!.*it runs).*RuntimeError: .*if __name__ == '__main__'")
+
+    def test_calls_fail_at_once_when_the_private_host_is_gone(self) -> None:
+        def end(m: Any) -> None:
+            m._host._jvm.stop_host(pathlib.Path(m._host.directory))  # for the manager, that is a crash
+
+        async def with_asyncio() -> None:
+            async with aio.Manager(lease=1) as m:
+                items = await m.list()
+                end(m)
+                with self.assertRaisesRegex(holdfast.Outage, "has ended.* Make a new manager"):
+                    await items.length()
+        with holdfast.Manager() as m:
+            items = m.list()
+            end(m)
+            self.assertRaisesRegex(holdfast.Outage, "has ended.* Make a new manager", len, items)
+        asyncio.run(with_asyncio())
 
     def test_a_loop_over_a_dict_that_changes_goes_on_with_a_warning(self) -> None:
         entries = self.m.dict(a=1, b=2)

@@ -94,7 +94,7 @@ class ObjectsTest(unittest.TestCase):
         array[0] = 7.5
         space.x += 1
         space.items = []  # no name is taken
-        self.assertEqual((5, 5, [7.5, 2.0], 2, []), (value.value, value.get(), array[:], space.x, space.items))
+        self.assertEqual((5, 5, [7.5, 2.0], 2, []), (value.value, value.get(), list(array), space.x, space.items))
         self.assertEqual(3, holdfast.operations_of(space).increment("x"))
         del space.x
         with self.assertRaises(AttributeError):

@@ -4,6 +4,7 @@ import unittest
 
 import holdfast
 
+from .equals import Color, Job, meeting
 from .host import HOST, KEY
 from .marks import run_by
 
@@ -17,6 +18,13 @@ class Own:
 @run_by("AccessTest")
 @unittest.skipUnless(USER, "the host has no users")
 class UsersTest(unittest.TestCase):
+    def test_a_user_who_may_only_set_needs_no_other_permission(self) -> None:
+        with holdfast.Manager(HOST, KEY, user=USER, instances=True) as manager:
+            entries = manager.named("written").dict()
+            self.assertRaisesRegex(TypeError, "may not call 'contains'", entries.set, Job(1), 1)
+            for key in meeting(12, "Europe/Paris"), Color.RED, "plain":
+                entries[key] = 1
+
     def test_a_user_does_what_is_permitted(self):
         with holdfast.Manager(HOST, KEY, user=USER) as manager:
             jobs = manager.named("jobs/python").Queue()

@@ -97,6 +97,19 @@ class Mailbox:
         return done.wait()
 
 
+class Inbox:
+    def __init__(self) -> None:
+        self.letters: "queue.Queue[Any]" = queue.Queue()
+
+    def receive(self, begun: Any) -> Any:
+        begun.put(None)
+        with contextlib.suppress(queue.Empty):
+            return self.letters.get(timeout=20)
+
+    def post(self, letter: str) -> None:
+        self.letters.put(letter)
+
+
 class Buffer:
     def __init__(self) -> None:
         self.items, self.lock = queue.Queue(1), threading.RLock()
@@ -120,6 +133,8 @@ BELLS: "queue.Queue[threading.Event]" = queue.Queue()
 
 class Account:
     """Each method `by_…` waits for something that is no call of this object, so it must keep its turn."""
+
+    _concurrent_ = False  # for the waits with a timeout
 
     def __init__(self) -> None:
         self.balance, self.done = 0, threading.Event()

@@ -23,6 +23,13 @@ def say(text: str, to: int = 2) -> None:
     os.write(to, (text + "\n").encode())  # in one piece, because other processes write there, too
 
 
+def usable_processors() -> int:
+    """How many this process may use, which a container or taskset may limit."""
+    if hasattr(os, "process_cpu_count"):  # from Python 3.13 on. It also follows PYTHON_CPU_COUNT
+        return os.process_cpu_count() or 1
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
 class Worker:
     """Something that is attached to the host for as long as this process lives."""
 

@@ -67,7 +67,8 @@ class _Search:
         self._is_over = is_over
         self._stacks = {each: list(frames_from(top)) for each, top in tops.items()}
         waits = {each: wait_of(each, top) for each, top in tops.items()}
-        self._asleep = {each: id(wait.primitive) for each, wait in waits.items() if wait and not wait.is_timed}
+        self._asleep = {each: id(wait.primitive) for each, wait in waits.items()
+                        if wait and (each == thread or not wait.is_timed)}
         self._goal = self._asleep.get(thread)
         self._asleep[threading.get_ident()] = 0  # it is queued, too
         # The lists of all threads lead to what each thread has, but only for a debugger.

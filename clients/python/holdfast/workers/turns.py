@@ -7,7 +7,7 @@ import time
 import uuid
 from multiprocessing import managers
 from types import SimpleNamespace
-from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
+from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple, Union
 
 from .deadlocks import is_stuck
 from .garbage import REST_FACTOR
@@ -43,16 +43,30 @@ def waits_for_signal(thread: int, is_timed: bool) -> bool:
     return frame.f_globals.get("__name__") not in _THREAD_SAFE
 
 
-def place_of_endless_wait(thread: int) -> Optional[Place]:
-    """Where this thread waits without a timeout; None if it does not."""
+def place_of_wait(thread: int, is_timed: bool) -> Optional[Place]:
+    """Where this thread waits with or without a timeout; None if it does not."""
     top = sys._current_frames().get(thread)
     wait = wait_of(thread, top)
-    return tuple((each.f_code, each.f_lineno) for each in frames_from(top)) if wait and not wait.is_timed else None
+    if wait is None or wait.is_timed != is_timed:
+        return None
+    return tuple((each.f_code, each.f_lineno) for each in frames_from(top))
 
 
 def is_thread_safe(method: Method) -> bool:
     owner = next((each for each in method[0].__mro__ if method[1] in vars(each)), object)
     return getattr(method[0], "_concurrent_", owner.__module__ in _THREAD_SAFE) is True
+
+
+class Refusal(NamedTuple):
+    """Why a call does not get its turn."""
+
+    reason: str
+
+    def __bool__(self) -> bool:
+        return False
+
+
+GIVEN_UP = Refusal("the call did not run, because its caller has given up")
 
 
 class Blockers:
@@ -106,19 +120,20 @@ class _Turn:
     def __init__(self, call: object, method: Method, ident: str) -> None:
         self.call, self.method, self.ident, self.thread = call, method, ident, threading.get_ident()
         self.moved = threading.Event()  # to one of the first two places of its line, or out of it
+        self.refusal = GIVEN_UP  # if it is out
 
 
 class Turns:
     def __init__(self, blockers: Blockers, only_entry: Callable[[str], object] = lambda ident: None) -> None:
         """@param only_entry: what the worker keeps for an object; None if the object has several lines of calls"""
         self._lock, self._blockers, self._only_entry = threading.Lock(), blockers, only_entry
-        self._deadlocks: Dict[str, Set[Place]] = {}  # that were proved, by the worker's id of their object
+        self._deadlocks: Dict[str, Set[Tuple[Place, bool]]] = {}  # proved, by the id of their object; if timed
         self._rests: Dict[str, float] = {}  # until when, after a proof for that object has failed
         self._lines: Dict[str, List[_Turn]] = {}  # by object; the first call of each runs
 
     @contextlib.contextmanager
-    def taken(self, key: str, call: object, method: Method, ident: str = "") -> Iterator[bool]:
-        """Waits for the turn. Gives False if the caller has given up meanwhile."""
+    def taken(self, key: str, call: object, method: Method, ident: str = "") -> Iterator[Union[bool, Refusal]]:
+        """Waits for the turn. Gives True, or else why the call must not run."""
         if is_thread_safe(method):
             yield True
             return
@@ -126,7 +141,7 @@ class Turns:
         with self._lock:
             self._lines.setdefault(key, []).append(turn)
         try:
-            yield self._reached(key, turn)
+            yield self._reached(key, turn) or turn.refusal
         finally:
             self._leave(key, turn)
 
@@ -157,25 +172,35 @@ class Turns:
     def _wait_behind(self, key: str, running: _Turn, turn: _Turn) -> None:
         prove_at = time.monotonic() + PROVE_AFTER_S
         while not turn.moved.wait(LOOK_EVERY_S):
-            place = place_of_endless_wait(running.thread)
+            # A wait with a timeout may be for a caller, or a pause in the middle of an update. The class has to say.
+            is_timed = not hasattr(running.method[0], "_concurrent_") and waits_for_signal(running.thread, True)
+            place = place_of_wait(running.thread, is_timed)
             # A program that has got past a deadlock cannot rely on the turn there, so one proof is enough.
-            if self._waits_for_itself(key, running) or place in self._deadlocks.get(running.ident, ()):
+            is_proved = (place, is_timed) in self._deadlocks.get(running.ident, ())
+            if is_proved and is_timed:
+                turn.refusal = Refusal(
+                    "%s() did not run: %s.%s() waits with a timeout for a signal that only another call can give. Set "
+                    "_concurrent_ = True in the class to let calls overlap, or _concurrent_ = False to let them wait"
+                    % (turn.method[1], running.method[0].__name__, running.method[1]))
+                self._leave(key, turn)
+            elif is_proved or self._waits_for_itself(key, running):
                 self._leave(key, running)
             elif place is None:
                 prove_at = time.monotonic() + PROVE_AFTER_S
-                if waits_for_signal(running.thread, is_timed=True):  # it would time out without a hint
+            else:
+                if is_timed:  # without a proof, it would time out without a hint
                     self._blockers.warn(running.method, "waits for a signal with a timeout")
-            elif time.monotonic() > max(prove_at, self._rests.get(running.ident, 0)):
-                self._prove(running, turn, place)
+                if time.monotonic() > max(prove_at, self._rests.get(running.ident, 0)):
+                    self._prove(running, turn, place, is_timed)
 
-    def _prove(self, running: _Turn, turn: _Turn, place: Place) -> None:
+    def _prove(self, running: _Turn, turn: _Turn, place: Place, is_timed: bool) -> None:
         ident, began = running.ident, time.thread_time()
         entry = self._only_entry(ident)
         is_proved = entry is not None and is_stuck(running.thread, entry, turn.moved.is_set)
         if entry is None or self._only_entry(ident) is not entry:
             return
-        if is_proved and not turn.moved.is_set() and place_of_endless_wait(running.thread) == place:
-            self._deadlocks.setdefault(ident, set()).add(place)
+        if is_proved and not turn.moved.is_set() and place_of_wait(running.thread, is_timed) == place:
+            self._deadlocks.setdefault(ident, set()).add((place, is_timed))
         else:
             self._rests[ident] = time.monotonic() + REST_FACTOR * (time.thread_time() - began)
 

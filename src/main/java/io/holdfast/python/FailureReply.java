@@ -3,6 +3,7 @@ package io.holdfast.python;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.pickle.MalformedPickle;
+import io.holdfast.value.Lookalikes;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -53,6 +54,8 @@ final class FailureReply {
       return new Raised("threading", "BrokenBarrierError", List.of());
     } else if (failed.type().equals("ShutDown")) {
       return new Raised("queue", "ShutDown", List.of());
+    } else if (failed.type().equals(Lookalikes.REFUSAL)) {
+      return Raised.typeError(failed.getMessage());
     } else if (!BUILTIN.contains(failed.type())) {
       return null;
     }

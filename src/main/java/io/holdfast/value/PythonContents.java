@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -36,7 +37,7 @@ public final class PythonContents {
     }
     PythonInstance instance = PythonInstance.of(foreign);
     Value contents = instance == null ? null : instance.name().matches("pathlib\\.(_local\\.)?(Pure)?PosixPath")
-        ? path(instance.arguments()) : time(instance);
+        ? path(instance.arguments()) : time(instance, true);
     return contents != null ? contents : ForeignValue.plain(foreign);
   }
 
@@ -51,8 +52,21 @@ public final class PythonContents {
     return Value.of(path.isEmpty() ? "." : path.toString());
   }
 
+  /** The same for all times that Python may take for equal; null if it is no time, or one that needs no such thing. */
+  static Value instant(PythonInstance instance) {
+    Value time = time(instance, false); // Python's == never looks at the fold
+    if (!(time instanceof StringValue text)) {
+      return time;
+    } else if (instance.arguments().size() == 1 || !text.value().matches(".*[Z+-].*")) {
+      return null;
+    }
+    OffsetTime clock = OffsetTime.parse(text.value());
+    return Value.tuple(Value.of(instance.name()), Value.of(clock.toLocalTime().toNanoOfDay()
+        - Duration.ofSeconds(clock.getOffset().getTotalSeconds()).toNanos()));
+  }
+
   /** A time stays an instance if it has a zone with a name, or is in the second of two equal hours. */
-  private static Value time(PythonInstance instance) {
+  private static Value time(PythonInstance instance, boolean heedsFold) {
     boolean hasDate = instance.is("datetime.datetime", 1, 2);
     List<Value> arguments = instance.arguments();
     if (!hasDate && !instance.is("datetime.time", 1, 2) || !(arguments.get(0) instanceof BytesValue state)
@@ -61,7 +75,7 @@ public final class PythonContents {
     }
     byte[] bytes = state.value().clone();
     int folded = hasDate ? 2 : 0; // The highest bit of this byte marks the second hour.
-    boolean isSecond = bytes[folded] < 0;
+    boolean isSecond = heedsFold && bytes[folded] < 0;
     bytes[folded] &= 0x7f;
     try {
       ZoneId zone = arguments.size() == 1 ? null : zone(arguments.get(1));

@@ -206,9 +206,12 @@ class AccessTest extends BridgeUsers {
   @Test
   void thePythonClientLogsInAsAUser() throws Exception {
     PythonScript.Interpreter python = PythonScript.assumeForClient();
+    users.replace(UsersFile.EMPTY.with(anaMay(permission("jobs/*", "queue", "create", "put"),
+        permission("written", "dict", "create", "set"))));
     PythonScript.unittest(python, Map.of("HOLDFAST_TEST_HOST", "127.0.0.1:" + bridge().port(),
         "HOLDFAST_TEST_KEY", ANAS_KEY, "HOLDFAST_TEST_USER", "ana"), 60, "tests.test_users");
     assertThat(call(client(), "jobs/python", "size")).isEqualTo(1);
+    assertThat(call(client(), "written", "length")).isEqualTo(3);
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.holdfast.types.state.Lifetimes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Hashing;
 import io.holdfast.value.Iteration;
+import io.holdfast.value.Lookalikes;
 import io.holdfast.value.Ordering;
 import io.holdfast.value.Repr;
 import io.holdfast.value.TupleValue;
@@ -95,6 +96,7 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   }
 
   private void merge(Map<Value, Value> more, long ttlMs) {
+    refuseLookalike(entries.withLookalike(more.keySet()));
     if (more.size() > MAX_ENTRIES - entries.size()) {
       requireRoom(entries.size(), more.keySet().stream().filter(key -> find(key) < 0).count());
     }
@@ -270,7 +272,9 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
 
   @Override
   public Future<Boolean> compare(String operator, Value other) {
-    return Future.succeededFuture(Ordering.test(new DictValue(map()), operator, other));
+    Value own = value();
+    refuseLookalike(Lookalikes.firstIn(List.of(own), other));
+    return Future.succeededFuture(Ordering.test(own, operator, other));
   }
 
   @Override
@@ -279,7 +283,11 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   }
 
   private int find(Value key) {
-    return entries.find(Hashing.requireHashable(key));
+    int entry = entries.find(Hashing.requireHashable(key));
+    if (entry < 0 && entries.hasLookalikeOf(key)) {
+      refuseLookalike(key);
+    }
+    return entry;
   }
 
   private int require(Value key) {

@@ -10,6 +10,7 @@ import io.holdfast.value.BytesValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.Lookalikes;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Repr;
 import io.holdfast.value.StringValue;
@@ -65,9 +66,54 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
   }
 
   @Override
+  public Future<Boolean> contains(Value item) {
+    boolean found = state.items.contains(item);
+    if (!found) {
+      refuseLookalike(Lookalikes.firstIn(state.items, item));
+    }
+    return Future.succeededFuture(found);
+  }
+
+  @Override
+  public Future<Integer> count(Value item) {
+    refuseLookalike(Lookalikes.firstIn(state.items, item));
+    return super.count(item);
+  }
+
+  @Override
+  public Future<Integer> index(Value item, Value start, Value stop) {
+    int from = ItemIndex.searchBound(start, state.items.size());
+    int to = Math.max(from, ItemIndex.searchBound(stop, state.items.size()));
+    refuseLookalikeBefore(item, state.items.subList(from, to));
+    return super.index(item, start, stop);
+  }
+
+  @Override
+  public Future<Void> remove(Value item) {
+    refuseLookalikeBefore(item, state.items);
+    return super.remove(item);
+  }
+
+  private void refuseLookalikeBefore(Value item, List<Value> searched) {
+    int place = searched.indexOf(item);
+    refuseLookalike(Lookalikes.firstIn(place < 0 ? searched : searched.subList(0, place), item));
+  }
+
+  @Override
+  public Future<Boolean> compare(String operator, Value other) {
+    refuseLookalike(Lookalikes.firstIn(List.of(value()), other));
+    return super.compare(operator, other);
+  }
+
+  @Override
   public Future<Void> sort(Value reverse) {
     if (state.items.size() > 1) {
       if (!ordersForSure(state.items)) {
+        Value own = Lookalikes.firstOfSubclassIn(state.items);
+        if (own != null && !isCompared()) {
+          throw new Failed(Lookalikes.REFUSAL, "the host cannot tell whether the class '" + own.typeName() + "' has "
+              + "an order of its own. Sort a copy and put it back: proxy[:] = sorted(proxy[:])");
+        }
         // for its TypeError: a fact must not fail when it is applied
         ListState.sorted(state.items, reverse.truth());
       }

@@ -1,6 +1,9 @@
 package io.holdfast.types.collection;
 
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.types.state.BuiltInObject;
+import io.holdfast.value.Lookalikes;
+import io.holdfast.value.Repr;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +14,9 @@ import java.util.function.Consumer;
  * Facts of an opened value do not go to a journal; the caller that opened it collects them.
  */
 abstract class Nestable<F> extends BuiltInObject<F> {
+  /** The holder of a call whose client has compared its arguments with the contents, by their own classes. */
+  private static final String COMPARED = "$compared";
+
   private List<F> nested; // the facts made while it stands inside another object; null for one of its own
 
   /** Marks it as a value inside another object. */
@@ -20,6 +26,21 @@ abstract class Nestable<F> extends BuiltInObject<F> {
 
   final boolean isNested() {
     return nested != null;
+  }
+
+  /** Whether the client knows that the data give Python's answer to the running call. */
+  final boolean isCompared() {
+    return nested == null && caller().holder().equals(COMPARED);
+  }
+
+  /** Refuses the call because this value has a {@link Lookalikes lookalike}. Does nothing for null. */
+  final void refuseLookalike(Value value) {
+    if (value != null && !isCompared()) {
+      throw new Failed(Lookalikes.REFUSAL, "the host cannot tell whether "
+          + Repr.of(Lookalikes.likeness(value), DictObject.MAX_QUOTED) + " equals a value with other data here: that "
+          + "depends on a Python class. Use one form for both, such as an enum's value or a time in UTC, or make the "
+          + "call outside of a batch with holdfast.Manager(instances=True)");
+    }
   }
 
   /** Returns its state as a value. */

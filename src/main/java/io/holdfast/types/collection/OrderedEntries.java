@@ -5,6 +5,7 @@ import io.holdfast.types.state.UndoLog;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.Lookalikes;
 import io.holdfast.value.PythonNumber;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
@@ -13,8 +14,11 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
@@ -39,6 +43,7 @@ final class OrderedEntries {
   private int end; // the entries stand below it
   private int size;
   private int[] inBlock; // how many entries each block has; null until an offset is sought among gaps
+  private Map<Value, Integer> likenesses; // how many keys have each, apart from its own; null until one has
   private final UndoLog undos;
 
   /** Entries with values. */
@@ -87,6 +92,37 @@ final class OrderedEntries {
       }
     }
     return -1;
+  }
+
+  /** Whether Python may take a key of this table for this one, which the table does not have. */
+  boolean hasLookalikeOf(Value absent) {
+    Value likeness = Lookalikes.likeness(absent);
+    return likenesses != null && likenesses.containsKey(likeness) || likeness != absent && find(likeness) >= 0;
+  }
+
+  /** One of these keys that has a lookalike in this table or among the others; null if there is none. */
+  Value withLookalike(Collection<Value> given) {
+    if (likenesses == null && given.stream().allMatch(key -> Lookalikes.likeness(key) == key)) {
+      return null;
+    }
+    Map<Value, Value> absent = new HashMap<>();
+    for (Value key : given) {
+      if (find(key) < 0) {
+        Value earlier = absent.putIfAbsent(Lookalikes.likeness(key), key);
+        if (earlier != null && !earlier.equals(key) || hasLookalikeOf(key)) {
+          return key;
+        }
+      }
+    }
+    return null;
+  }
+
+  private void countLikeness(Value key, int more) {
+    Value likeness = Lookalikes.likeness(key);
+    if (likeness != key && !hasNan(key)) {
+      likenesses = likenesses == null ? new HashMap<>() : likenesses;
+      likenesses.merge(likeness, more, (before, added) -> before + added == 0 ? null : before + added);
+    }
   }
 
   Value key(int entry) {
@@ -187,6 +223,7 @@ final class OrderedEntries {
     enter(entry);
     end = Math.max(end, entry + 1);
     count(entry, 1);
+    countLikeness(key, 1);
   }
 
   private void count(int entry, int more) {
@@ -219,6 +256,7 @@ final class OrderedEntries {
 
   private void empty(int entry) {
     free(slotOf(entry));
+    countLikeness(keys[entry], -1);
     keys[entry] = null;
     write(entry, null);
     count(entry, -1);
@@ -274,6 +312,7 @@ final class OrderedEntries {
     allocate(SMALLEST);
     end = 0;
     size = 0;
+    likenesses = null;
   }
 
   /** The arrays are about to be replaced: they stay as they are, so undoing needs no copy. */
@@ -285,6 +324,7 @@ final class OrderedEntries {
       int[] oldTable = table;
       int oldEnd = end;
       int oldSize = size;
+      Map<Value, Integer> oldLikenesses = likenesses;
       undos.add(() -> {
         keys = oldKeys;
         values = oldValues;
@@ -293,6 +333,7 @@ final class OrderedEntries {
         inBlock = null;
         end = oldEnd;
         size = oldSize;
+        likenesses = oldLikenesses;
       });
     }
   }

@@ -142,7 +142,11 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   }
 
   private boolean has(Value member) {
-    return entries.find(member) >= 0;
+    boolean has = entries.find(member) >= 0;
+    if (!has && entries.hasLookalikeOf(member)) {
+      refuseLookalike(member);
+    }
+    return has;
   }
 
   // ---------------------------------------------------------------- all of them
@@ -198,6 +202,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
         }
       }
     }
+    refuseLookalike(entries.withLookalike(added));
     become(List.of(), added);
     return DONE;
   }
@@ -262,7 +267,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   @Override
   public Future<SetValue> union(List<Value> others) {
     Set<Value> union = set();
-    others.forEach(other -> union.addAll(hashable(other)));
+    others.forEach(other -> union.addAll(distinct(other)));
     return result(union);
   }
 
@@ -283,15 +288,16 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
 
   private Set<Value> intersectionWith(List<Value> others) {
     Set<Value> common = set();
-    others.forEach(other -> common.retainAll(other instanceof SetValue set ? set.members() : found(common, other)));
+    others.forEach(other -> common.retainAll(other instanceof SetValue ? distinct(other) : found(common, other)));
     return common;
   }
 
   /** What of the members is in the other. CPython looks at no more of it when it has found them all. */
-  private static Set<Value> found(Set<Value> members, Value other) {
+  private Set<Value> found(Set<Value> members, Value other) {
     Set<Value> found = new LinkedHashSet<>();
     for (Value member : Iteration.of(other)) {
-      if (members.contains(Hashing.requireHashable(member)) && found.add(member) && found.size() == members.size()) {
+      has(Hashing.requireHashable(member)); // which refuses a lookalike
+      if (members.contains(member) && found.add(member) && found.size() == members.size()) {
         break;
       }
     }
@@ -317,7 +323,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   @Override
   public Future<Boolean> issubset(Value other) {
     Set<Value> own = set();
-    return Future.succeededFuture(other instanceof SetValue set ? set.members().containsAll(own)
+    return Future.succeededFuture(other instanceof SetValue ? distinct(other).containsAll(own)
         : found(own, other).size() == own.size());
   }
 
@@ -365,11 +371,12 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
     };
   }
 
-  private static SetValue operand(String operator, String suffix, Value other, boolean right) {
+  private SetValue operand(String operator, String suffix, Value other, boolean right) {
     if (!List.of("|", "&", "-", "^").contains(operator)) {
       throw new BadArguments("'operator' is one of | & - ^");
     }
     if (other instanceof SetValue set) {
+      refuseLookalike(entries.withLookalike(set.members()));
       return set;
     }
     String kind = other.typeName();
@@ -379,6 +386,9 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
 
   @Override
   public Future<Boolean> compare(String operator, Value other) {
+    if (other instanceof SetValue set) {
+      refuseLookalike(entries.withLookalike(set.members()));
+    }
     return Future.succeededFuture(Ordering.test(value(), operator, other));
   }
 
@@ -397,8 +407,10 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
     return members;
   }
 
-  private static Set<Value> distinct(Value other) {
-    return other instanceof SetValue set ? set.members() : new LinkedHashSet<>(hashable(other));
+  private Set<Value> distinct(Value other) {
+    Set<Value> members = other instanceof SetValue set ? set.members() : new LinkedHashSet<>(hashable(other));
+    refuseLookalike(entries.withLookalike(members));
+    return members;
   }
 
   private void requireRoom(long more) {
