@@ -14,9 +14,6 @@ import java.util.Set;
  * the host does not release them when a client dies.
  */
 final class LockAdapters {
-  /** The answer of an {@code acquire} that has succeeded. */
-  static final Reply GRANTED = Reply.of(Value.of(true));
-
   private static final String ACQUIRER = "AcquirerProxy";
   private static final Set<String> LOCKS = Set.of("lock", "rlock", "condition");
   private static final Set<String> SEMAPHORES = Set.of("semaphore", "bounded_semaphore");
@@ -57,11 +54,7 @@ final class LockAdapters {
   }
 
   private static Future<Reply> acquire(Invocation call) {
-    return call.operation("acquire", Timeouts.ofLock(call.argument(0), call.argument(1))).map(LockAdapters::granted);
-  }
-
-  private static Reply granted(Value acquired) {
-    return acquired.truth() ? GRANTED : Reply.of(acquired);
+    return call.reply("acquire", Timeouts.ofLock(call.argument(0), call.argument(1)));
   }
 
   // ---------------------------------------------------------------- conditions
@@ -107,7 +100,7 @@ final class LockAdapters {
             creation.make(type, "value", creation.argument(0), "owned", false))
         .method("Semaphore.acquire(blocking=True, timeout=None)", call ->
             Timeouts.ofSemaphore(call.argument(0), call.argument(1),
-                wait -> call.operation("acquire", Value.of(1), wait)).map(LockAdapters::granted))
+                wait -> call.operation("acquire", Value.of(1), wait)).map(Reply::of))
         .method("Semaphore.release(n=1)", call -> call.replyNone("release", call.argument(0)))
         .hidden("Semaphore.locked()", call ->
             call.operation("available").map(available -> Reply.of(Value.of(!available.truth()))))

@@ -78,7 +78,6 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   private final Set<Referent> used = new HashSet<>(4); // what it has called
   private int forgetsAt = FEWEST_TO_FORGET;
   private Referent lastUsed;
-  private boolean isKept; // the client has been sent a KeptConnection
   private Invocation running; // null unless an object is being called
   private boolean waits; // a request to an object has no answer yet
   private boolean interrupted; // and the client no longer waits for it
@@ -381,9 +380,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     if (interrupted) {
       running.cancel();
     }
-    Future<Reply> reply = referent.adapter().call(request.method(), running);
-    return isKept || referent.object() == null || !LockAdapters.isShared(referent) ? reply
-        : reply.map(given -> given == LockAdapters.GRANTED ? new KeptConnection(request.ident()) : given);
+    return referent.adapter().call(request.method(), running);
   }
 
   private void use(Referent referent) {
@@ -413,7 +410,6 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
       answered();
       return;
     }
-    isKept |= reply instanceof KeptConnection;
     PickleWriter pickle = pickled(reply);
     setup.limiter().sent(pickle.length());
     send(new ReplyPortions(pickle.pieces(), pickle.length()));

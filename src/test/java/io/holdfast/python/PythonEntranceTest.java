@@ -5,7 +5,6 @@ import static io.holdfast.kit.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -15,7 +14,6 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.TestCall;
 import io.holdfast.journal.MemoryJournal;
-import io.holdfast.kit.CommandRun;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.overview.Overview.Thresholds;
@@ -38,10 +36,8 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -382,31 +378,6 @@ class PythonEntranceTest {
     }
     assertThat(StockClient.function(port(), "create", Value.of("Lock"), Value.of(1)).text())
         .contains("the host declares Lock").contains("'Lock({0})=TYPE'");
-  }
-
-  /** Python closes its connection with the last proxy. The lock must last until the thread ends. */
-  @Test
-  void aLockOutlivesTheProxyThatHasAcquiredIt() throws Exception {
-    assumeTrue(CommandRun.works("python3", "-V"), "needs python3");
-    String program = """
-        import sys, threading
-        from multiprocessing.managers import AcquirerProxy, BaseManager
-        BaseManager.register("Lock", proxytype=AcquirerProxy)
-        m = BaseManager(("127.0.0.1", int(sys.argv[1])), sys.argv[2].encode())
-        m.connect()
-        def in_thread(*arguments):
-            thread = threading.Thread(target=lambda: print(m.Lock().acquire(*arguments)))
-            thread.start()
-            thread.join()
-        print(m.Lock().acquire())
-        in_thread(False)
-        m.Lock().release()
-        in_thread()
-        print(m.Lock().acquire(True, 30))
-        """;
-    assertThat(CommandRun.program(Path.of("."), Map.of(), List.of("python3", "-c", program, "" + port(),
-        new String(StockClient.KEY, ISO_8859_1))).ended().text().lines())
-        .containsExactly("True", "False", "True", "True");
   }
 
   /** With equal idents the end of one proxy would close the connection that holds the lock of the other. */

@@ -122,9 +122,6 @@ final class StockClient implements AutoCloseable {
 
   Answer answer() throws IOException {
     byte[] message = receive();
-    if (new String(message, StandardCharsets.ISO_8859_1).contains("_address_to_local")) { // see KeptConnection
-      return new Answer("#RETURN", Value.of(true));
-    }
     Value pair = Pickled.read(message, 0, message.length, ProxyTable.NONE, PickleLimits.DEFAULT).value();
     List<Value> parts = ((TupleValue) pair).items();
     return new Answer(((StringValue) parts.get(0)).value(), parts.get(1));
