@@ -438,7 +438,7 @@ export interface Consumed<V> {
 export interface ConsumeOptions<V = any> {
   /** The lease of a job, which the loop extends after each third of it. The default is 30,000. */
   lease?: number;
-  /** After this time a job has failed. The default is 600,000; null sets no limit. */
+  /** After this time a job has failed, and is delivered again even if it still runs. By default there is no limit. */
   timeLimit?: number | null;
   /** The delay after a job's first failure, which doubles with each delivery. The default is 1,000. */
   backoff?: number;

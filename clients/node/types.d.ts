@@ -1623,7 +1623,7 @@ export interface TopicOptions extends CommonOptions {
  * does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000;
  * history_bytes, how many bytes they may take together, roughly. The oldest are dropped first; reading one that
  * was dropped fails with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps
- * it when the reader's session ends, and it does not keep messages from being dropped.
+ * it when the reader's session ends, and keeps the messages that it has not acknowledged, even beyond history.
  */
 export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
   /**
@@ -1632,6 +1632,12 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
    * published yet.
    */
   acknowledge(name: string, number: Integer): Promise<number>;
+
+  /**
+   * With true, subscriptions keep no messages from being dropped: a publisher never fails with Full, and a slow
+   * reader fails with Gap. A new topic has false.
+   */
+  dropUnread(drops: boolean): Promise<void>;
 
   /**
    * Returns the messages from the subscription's position on, as read does. The position stays until acknowledge
@@ -1644,7 +1650,8 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
 
   /**
    * Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
-   * history_bytes.
+   * history_bytes. Fails with Full if the messages that a subscription has not acknowledged would exceed
+   * history_bytes, or be more than 1,000,000.
    */
   publish(message: V): Promise<number>;
 

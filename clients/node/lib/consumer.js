@@ -11,7 +11,7 @@ const MOST_AT_ONCE = 1_000;
 const MOST_ERROR = 4_000; // characters that a queue keeps
 const RETRY_MS = 1_000;
 const DEFAULTS = {
-  lease: 30_000, timeLimit: 600_000, backoff: 1_000, maxBackoff: 300_000, wait: null, concurrency: 1,
+  lease: 30_000, timeLimit: null, backoff: 1_000, maxBackoff: 300_000, wait: null, concurrency: 1,
   stopOnSigterm: true, signal: undefined, onError: (error) => console.error('holdfast consumer:', error),
 };
 

@@ -382,6 +382,7 @@ exports.TYPES = {
   },
   topic: {
     acknowledge: 'name number',
+    drop_unread: 'drops',
     next: 'name most wait skip_lost',
     publish: 'message',
     publish_many: 'messages',

@@ -2285,13 +2285,18 @@ class TopicOperations(ObjectOperations, Generic[V]):
     does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000; history_bytes,
     how many bytes they may take together, roughly. The oldest are dropped first; reading one that was dropped fails
     with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps it when the reader's
-    session ends, and it does not keep messages from being dropped."""
+    session ends, and keeps the messages that it has not acknowledged, even beyond history."""
 
     def acknowledge(self, name: str, number: int) -> Answer[int]:
         """Moves a subscription past the message with this number. Returns the number that it reads next; it never moves
         back. Fails with KeyError if there is no such subscription, and with BadArguments if the message is not
         published yet."""
         return self._call("acknowledge", name, number)
+
+    def drop_unread(self, drops: bool) -> Answer[None]:
+        """With true, subscriptions keep no messages from being dropped: a publisher never fails with Full, and a slow
+        reader fails with Gap. A new topic has false."""
+        return self._call("drop_unread", drops)
 
     def next(self, name: str, most: int = 100, timeout: Optional[Time] = None,
              skip_lost: Optional[bool] = None) -> Answer[Messages]:
@@ -2303,7 +2308,8 @@ class TopicOperations(ObjectOperations, Generic[V]):
 
     def publish(self, message: V) -> Answer[int]:
         """Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
-        history_bytes."""
+        history_bytes. Fails with Full if the messages that a subscription has not acknowledged would exceed
+        history_bytes, or be more than 1,000,000."""
         return self._call("publish", message)
 
     def publish_many(self, messages: List[V]) -> Answer[int]:

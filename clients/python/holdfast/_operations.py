@@ -25,13 +25,13 @@ compare_and_set.item compare_and_set.key compare_and_set.name compare_and_set.va
 contains.key contains.member contains.name count.item count_down.n cron.call cron.expression cron.missed cron.name
 cron.time_limit_ms cron.zone dead_letters.from dead_letters.most delayed_jobs.after delayed_jobs.most delete.index
 delete.key delete.name delete_slice.start delete_slice.step delete_slice.stop difference.others difference_update.others
-discard.member drain.most every.call every.every_ms every.missed every.name every.time_limit_ms expire.key expire.ttl_ms
-expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.by_key facts.from facts.most
-facts.wait fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys fromkeys.value
-fromlist.items fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value get_at.path
-get_item.key get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start get_slice.step
-get_slice.stop increment.by increment.index increment.initial increment.key increment.name index.item index.start
-index.stop insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method
+discard.member drain.most drop_unread.drops every.call every.every_ms every.missed every.name every.time_limit_ms
+expire.key expire.ttl_ms expire_after.idle expire_after.ttl_ms extend.id extend.items extend.lease_ms facts.by_key
+facts.from facts.most facts.wait fail.delay_ms fail.error fail.id fail.retry forget.object frombytes.bytes fromkeys.keys
+fromkeys.value fromlist.items fromunicode.text get.default_value get.index get.key get.name get.wait get_and_set.value
+get_at.path get_item.key get_many.keys get_many.most get_many.wait get_range.most get_range.start get_slice.start
+get_slice.step get_slice.stop increment.by increment.index increment.initial increment.key increment.name index.item
+index.start index.stop insert.index insert.item intersection.others intersection_update.others invoke.args invoke.method
 invoke.named invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most
 join.wait lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait
 lease_read.lease_ms lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait
@@ -2169,13 +2169,18 @@ class TopicOperations(ObjectOperations, Generic[V]):
     does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000; history_bytes,
     how many bytes they may take together, roughly. The oldest are dropped first; reading one that was dropped fails
     with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps it when the reader's
-    session ends, and it does not keep messages from being dropped."""
+    session ends, and keeps the messages that it has not acknowledged, even beyond history."""
 
     def acknowledge(self, name: str, number: int) -> int:
         """Moves a subscription past the message with this number. Returns the number that it reads next; it never moves
         back. Fails with KeyError if there is no such subscription, and with BadArguments if the message is not
         published yet."""
         return self._call("acknowledge", name, number)
+
+    def drop_unread(self, drops: bool) -> None:
+        """With true, subscriptions keep no messages from being dropped: a publisher never fails with Full, and a slow
+        reader fails with Gap. A new topic has false."""
+        return self._call("drop_unread", drops)
 
     def next(self, name: str, most: int = 100, timeout: Optional[Time] = None,
              skip_lost: Optional[bool] = None) -> Messages:
@@ -2187,7 +2192,8 @@ class TopicOperations(ObjectOperations, Generic[V]):
 
     def publish(self, message: V) -> int:
         """Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
-        history_bytes."""
+        history_bytes. Fails with Full if the messages that a subscription has not acknowledged would exceed
+        history_bytes, or be more than 1,000,000."""
         return self._call("publish", message)
 
     def publish_many(self, messages: List[V]) -> int:

@@ -112,8 +112,8 @@ class Queue(operations.QueueOperations[V]):
             return self._call("put_unique", item, key, in_ms(timeout), in_ms(delay), in_ms(keep_key))
         return self._call("put", item, in_ms(timeout), in_ms(delay))
 
-    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = 600, backoff: Span = 1, max_backoff: Span = 300,
-                timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
+    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = None, backoff: Span = 1,
+                max_backoff: Span = 300, timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
         """The loop of a consumer: `async for job in jobs.consume():`, and in it `async with job:`.
         A job that fails or exceeds `time_limit` goes back with a delay, which doubles from `backoff` to `max_backoff`.
         The loop ends at SIGTERM, when the queue is shut down and empty, or when no job has come for `timeout`."""

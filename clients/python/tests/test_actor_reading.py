@@ -125,6 +125,12 @@ class VersionsTest(DeployingCase):
         self.assertEqual((2, ["b"]), (kit.state.count, [each.reminder for each in kit.failed]))
         self.assertIn("would lose the argument 'gift'", str(kit.failed[0].error))
 
+    def test_a_misspelled_key_is_refused_even_if_it_is_empty(self) -> None:
+        kit = self.kit("@dataclass\nclass Team:\n    lead: Optional[str] = 'ann'",
+                       shop("def lead(self, team: Team): return team.lead"))
+        self.assertRaisesRegex(Exception, "would lose the attribute 'laed'", kit.actor.lead, {"laed": None})
+        self.assertEqual("bob", kit.actor.lead({"lead": "bob", "newer": None}))
+
     def test_a_parameter_that_is_renamed_without_a_mark(self) -> None:
         kit = self.kit(shop("def add(self, n: int): ..."))
         kit.actor.run("self.remind('a', 1).add(2)")

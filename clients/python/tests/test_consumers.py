@@ -63,6 +63,14 @@ class ConsumerTest(unittest.TestCase):
         self.assertIs(lost, job.lost)
         extend.assert_called_with(job.id, 0.03)
 
+    def test_a_job_has_no_time_limit_unless_one_is_chosen(self) -> None:
+        self.assertEqual(float("inf"), self.jobs.consume(stop_on_sigterm=False)._time_limit)
+
+        async def of_asyncio() -> float:
+            async with holdfast.aio.Manager(HOST, KEY) as m:
+                return (await m.Queue()).consume(stop_on_sigterm=False)._time_limit
+        self.assertEqual(float("inf"), asyncio.run(of_asyncio()))
+
     def test_the_time_limit_interrupts_the_main_thread(self) -> None:
         self.jobs.put_many([1, 2])
         for job in self.jobs.consume(time_limit=0.05, timeout=0):

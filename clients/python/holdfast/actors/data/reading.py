@@ -342,7 +342,8 @@ class Fitting:
             if instance is None and not shape.rewrites_input:
                 self.risk = self.risk or self._unknown(name, shape, place)
             return False
-        if _holds_default(value, properties) and (is_field or not self._reader.is_edit):
+        may_be_typo = self._reader.is_edit or bool(absent) and self._is_call and self._reader.has_caller
+        if _holds_default(value, properties) and (is_field or not may_be_typo):
             return True
         self.is_of_other_version = self.is_of_other_version or is_field
         raise Misfit(self._unknown(name, shape, place))

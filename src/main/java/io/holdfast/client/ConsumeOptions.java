@@ -9,7 +9,7 @@ public final class ConsumeOptions {
   private static final int MOST_AT_ONCE = 1_000;
 
   private long leaseMs = 30_000;
-  private long timeLimitMs = 600_000;
+  private long timeLimitMs;
   private long backoffMs = 1_000;
   private long maxBackoffMs = 300_000;
   private long idleMs = -1;
@@ -34,7 +34,7 @@ public final class ConsumeOptions {
     return this;
   }
 
-  /** After this time a job has failed. The default is ten minutes; zero sets no limit. */
+  /** After this time a job has failed, and is delivered again even if it still runs. The default, zero, is none. */
   public ConsumeOptions setTimeLimit(Duration timeLimit) {
     timeLimitMs = millis("timeLimit", timeLimit, timeLimit.isZero() ? 0 : 1);
     return this;

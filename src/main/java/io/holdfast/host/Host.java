@@ -48,7 +48,7 @@ public final class Host extends HostInternals implements Shareable {
      * Called on any thread.
      *
      * @param isShort false when the heap may be full of garbage: then only what nobody needs should go. True when a
-     *     garbage collection has not helped, or there are too many objects: then what can be spared should go, too
+     *     garbage collection has not helped, or there are too many objects: then a costly search for those pays
      * @return completes when the objects are dropped
      */
     Future<?> relieve(boolean isShort);
@@ -63,7 +63,8 @@ public final class Host extends HostInternals implements Shareable {
    * sessions are restored first.
    *
    * <p>Verticles share the host. The first one that calls this starts it, and later ones get the same host, with their
-   * types added; their other options have no effect. It stays when they are undeployed.
+   * types added. They fail if they set another option to a value that it does not have.
+   * It stays when they are undeployed.
    *
    * <p>On a clustered Vert.x, clients may have connected before. They use this host from then on. A host with
    * neither a journal nor {@code setJournal(new MemoryJournal())} begins no cluster there: it waits for a leader.

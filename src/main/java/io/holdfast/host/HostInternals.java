@@ -209,12 +209,6 @@ abstract sealed class HostInternals permits Host {
         .filter(each -> each.version() == version).reduce((earlier, later) -> later);
   }
 
-  /** Shows the operator a warning about the class of this actor, if this host has one. */
-  @ApiStatus.Internal
-  public void warnOf(String object, String sentence) {
-    Optional.ofNullable(ActorNames.type(object)).ifPresent(type -> parts.extension.classes().warn(type, sentence));
-  }
-
   /** As {@link Host#create}, but does not wait for the leader to get the class. */
   @ApiStatus.Internal
   public Future<HostOperations.Created> tryCreate(String type, String name, DictValue options) {

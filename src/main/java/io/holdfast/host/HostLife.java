@@ -138,10 +138,13 @@ final class HostLife {
     boolean hasJournal = wanted.getData() == null
         ? !wanted.getJournal().durable() || wanted.getJournal() == parts.journal
         : data != null && data.toAbsolutePath().normalize().equals(wanted.getData().toAbsolutePath().normalize());
-    if (!hasJournal || options.isCallsOnly() && !wanted.isCallsOnly()) {
-      return Future.failedFuture(new IllegalStateException("this Vert.x instance has a host already, which "
-          + (hasJournal ? "only calls other hosts" : "does not have that journal") + "; call Host.start with these "
-          + "options first, before SharedObjects.connect or any verticle starts a host with others"));
+    String misfit = !hasJournal ? "does not have that journal"
+        : options.isCallsOnly() && !wanted.isCallsOnly() ? "only calls other hosts"
+        : wanted.notIn(options).map(name -> "has another value of " + name).orElse(null);
+    if (misfit != null) {
+      return Future.failedFuture(new IllegalStateException("this Vert.x instance has a host already, which " + misfit
+          + "; call Host.start with these options first, "
+          + "before SharedObjects.connect or any verticle starts a host with others"));
     }
     return ready.future().andThen(done -> {
       if (done.succeeded()) {
@@ -197,6 +200,7 @@ final class HostLife {
 
   private void dropIdle() {
     long sinceMs = clock.nowMs() - host.anonymousIdleMs(); // first, or a pause makes what is touched here look idle
+    // A new leader's copy of an object does not know who has made it.
     parts.sessions.attachedHere().forEach(session -> session.made().forEach(host::touch));
     parts.service.dropIdle(sinceMs);
   }

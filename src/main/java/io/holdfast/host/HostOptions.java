@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -101,6 +102,23 @@ public final class HostOptions {
     anonymousIdleMs = other.anonymousIdleMs;
     hasChosenJournal = other.hasChosenJournal;
     callsOnly = other.callsOnly;
+  }
+
+  /** The name of an option that was set here, and has another value in those of a running host. */
+  Optional<String> notIn(HostOptions running) {
+    Map<String, Object> defaults = new HostOptions().byName();
+    Map<String, Object> others = running.byName();
+    return byName().entrySet().stream().filter(each -> !each.getValue().equals(defaults.get(each.getKey()))
+        && !each.getValue().equals(others.get(each.getKey()))).map(Map.Entry::getKey).sorted().findFirst();
+  }
+
+  private Map<String, Object> byName() {
+    return Map.of("maxObjects", maxObjects, "maxSessions", maxSessions, "longestLeaseMs", longestLeaseMs,
+        "anonymousIdleMs", anonymousIdleMs, "expectedVoters", expectedVoters, "partitions", partitions,
+        "replaceAfterMs", replaceAfterMs, "stuck", stuck, "quotas", quotas.toString(),
+        "limits", List.of(limits.getParkedCalls(), limits.getQueuedCalls(), limits.getIdempotencyMs(),
+            limits.getDurableBytes(), limits.getAnswersPerSession(), limits.getHistoryFacts(),
+            limits.getHistoryBytes(), limits.getStateBytes()));
   }
 
   /** The types of which clients can create objects. */
@@ -306,8 +324,8 @@ public final class HostOptions {
   }
 
   /**
-   * Sets into how many partitions a new cluster is divided: 1 to 1,024, by default 1. It has no effect on a cluster
-   * that has objects or partitions already; see {@link HostOperations#clusterPartitions}.
+   * Sets into how many partitions a new cluster is divided: 1 to 1,024, by default 1. Above 1, the start fails if the
+   * cluster has another number; see {@link HostOperations#clusterPartitions}.
    */
   public HostOptions setPartitions(int partitions) {
     if (partitions > PartitionLayout.MOST_PARTITIONS) {

@@ -48,9 +48,8 @@ final class Calls {
   static final String NUMBER = "Holdfast-Call";
   /** The client has the answers of all calls below this number. */
   static final String FLOOR = "Holdfast-Floor";
-  private static final String IGNORED = "299 holdfast \"a part of the query was ignored; send arguments as the body\"";
   private static final String TIMEOUT = "timeout";
-  private static final String OVERLOAD = "overload";
+  static final String OVERLOAD = "overload";
   private static final RecordShape SUMMARY = new RecordShape(ObjectSummary.class);
 
   private final Host host;
@@ -142,7 +141,7 @@ final class Calls {
   void post(RoutingContext request) {
     String object = request.pathParam("name");
     String operation = request.pathParam("operation");
-    warnOfQuery(request, object, operation);
+    requireQuery(request, OVERLOAD, TypedBodies.CONVERT);
     if (object == null && TypedBodies.MENDS.contains(operation)) {
       typed.mend(request, operation);
     } else if (object == null || !typed.call(request, object, operation)) {
@@ -151,20 +150,25 @@ final class Calls {
     }
   }
 
-  /** A call takes no arguments from the query. Proxies add parameters of their own, so it is not refused. */
-  private void warnOfQuery(RoutingContext request, String object, String operation) {
-    if (!Set.of(TIMEOUT, OVERLOAD, TypedBodies.CONVERT).containsAll(request.queryParams().names())) {
-      request.addHeadersEndHandler(ended -> {
-        request.response().headers().add("Warning", IGNORED);
-        if (object != null && request.response().getStatusCode() == 200) {
-          // Ever new names would crowd out the other warnings, so only a parameter is named.
-          String lost = apis.here(object).operation(operation).parameters().names().stream().map(ValueParts::text)
-              .filter(request.queryParams()::contains).findFirst().map(name -> "'" + name + "' of " + operation)
-              .orElse("what was");
-          host.warnOf(object, "A call over HTTP has ignored " + lost + " in its query. Send arguments in the body, as "
-              + "JSON.");
-        }
-      });
+  /** Refuses a query that has a parameter twice, or any but these and the timeout. */
+  static void requireQuery(RoutingContext request, String... used) {
+    List<String> known = Stream.concat(Stream.of(used), Stream.of(TIMEOUT)).toList();
+    for (String name : request.queryParams().names()) {
+      // The routes that can answer without tags have taken this parameter out, and all others have tags.
+      if (!known.contains(name) && !(name.equals("tagged") && TypedBodies.flag(request, name))) {
+        throw new BadArguments("this address does not take '" + HoldfastException.shortened(name) + "' in its query, "
+            + "but only " + String.join(", ", known) + "; send the arguments of a call in the body, as JSON");
+      }
+    }
+    requireOnce(request, Set.of());
+  }
+
+  /** Refuses a query that has a parameter twice, unless it is one of these lists. */
+  static void requireOnce(RoutingContext request, Set<String> lists) {
+    for (String name : request.queryParams().names()) {
+      if (!lists.contains(name) && request.queryParams().getAll(name).size() > 1) {
+        throw new BadArguments("the query has '" + HoldfastException.shortened(name) + "' twice; keep one");
+      }
     }
   }
 
@@ -200,6 +204,7 @@ final class Calls {
   void describe(RoutingContext request) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     String name = request.pathParam("name");
+    requireQuery(request);
     call(request, "", "find", Arguments.positional(Value.of(name))).answer().onSuccess(found -> {
       String type = Handshake.text((DictValue) found, "type");
       ClassApi api = type.equals(ActorNames.type(name)) ? apis.here(name) : ClassApi.UNKNOWN;
@@ -221,6 +226,7 @@ final class Calls {
   /** {@code POST api/summaries}. The names are in the body, because a page of them may not fit into an address. */
   void summarize(RoutingContext request) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
+    requireQuery(request);
     Arguments given = arguments(Requests.body(request));
     if (given.size() != 1 || !"names".equals(given.name(0)) || !(given.value(0) instanceof ListValue names)
         || !names.items().stream().allMatch(StringValue.class::isInstance)) {
@@ -252,6 +258,7 @@ final class Calls {
 
   /** One of the host's operations that only read; its arguments are in the address. The answer is its result. */
   void get(RoutingContext request, String operation) {
+    requireOnce(request, Set.of());
     Map<String, Value> arguments = new LinkedHashMap<>();
     request.queryParams().forEach((name, text) -> {
       if (!name.equals(TIMEOUT)) {

@@ -1,6 +1,5 @@
 package io.holdfast.http;
 
-import io.holdfast.access.UserToken;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.call.IdempotencyKey;
 import io.vertx.core.http.HttpMethod;
@@ -14,22 +13,13 @@ import java.util.List;
 final class IdempotencyHeaders {
   static final String KEY = "Idempotency-Key";
   static final String REPLAYED = "Idempotent-Replayed";
-  private static final String IGNORED = "299 holdfast \"" + KEY + " was ignored; use a token, or api/actors\"";
 
   private IdempotencyHeaders() {
   }
 
-  /**
-   * Returns the key of a call, or null. Some libraries add the header to every request, so one that neither calls an
-   * actor nor has a token only gets a warning.
-   */
+  /** Returns the key of a call, or null. */
   static IdempotencyKey keyOf(RoutingContext request) {
     if (!request.request().headers().contains(KEY) || request.request().method() != HttpMethod.POST) {
-      return null;
-    }
-    if (!request.normalizedPath().startsWith("api/actors/", Requests.base(request).length())
-        && Bearers.shown(request).filter(token -> token.startsWith(UserToken.PREFIX)).isEmpty()) {
-      request.response().putHeader("Warning", IGNORED);
       return null;
     }
     List<String> lines = request.request().headers().getAll(KEY);

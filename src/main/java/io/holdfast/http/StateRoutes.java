@@ -83,6 +83,7 @@ final class StateRoutes {
   }
 
   void read(RoutingContext request) {
+    Calls.requireQuery(request, VERSION);
     answer(request, READ, Value.list(Value.of(request.pathParam("name"))),
         stored -> stateJson(request, stored));
   }
@@ -119,6 +120,7 @@ final class StateRoutes {
   }
 
   private static Map<String, Value> query(RoutingContext request) {
+    Calls.requireOnce(request, Set.of("where", "order_by", "sum"));
     Map<String, Value> arguments = new LinkedHashMap<>();
     request.queryParams().forEach((name, text) -> arguments.put(name, switch (name) {
       case "limit" -> Value.of(Calls.number(name, text));
@@ -189,6 +191,7 @@ final class StateRoutes {
 
   /** Each event is the answer to a call of the user, so a permission that is taken away ends the stream. */
   void follow(RoutingContext request) {
+    Calls.requireQuery(request, VERSION, AnswerFeed.OPERATION, AnswerFeed.ARGUMENTS, TypedBodies.CONVERT);
     if (streams.size() >= mostStreams) {
       throw new Unavailable("this host sends states to " + mostStreams + " clients, its limit; try again later");
     } else if (request.request().headers().contains(Calls.NUMBER)) {

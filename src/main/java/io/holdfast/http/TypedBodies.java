@@ -59,6 +59,10 @@ record TypedBodies(Host host, Calls calls) {
     return "true".equals(text);
   }
 
+  private static String overload(RoutingContext request) {
+    return request.queryParams().get(Calls.OVERLOAD);
+  }
+
   private static boolean converts(RoutingContext request) {
     return flag(request, CONVERT);
   }
@@ -85,7 +89,7 @@ record TypedBodies(Host host, Calls calls) {
     ExactJson json = new ExactJson();
     Decoder input = inputOfCall(request, object, operation, json, schema);
     answer(request, input, calls.call(request, object, operation,
-        typed(Calls.arguments(Requests.body(request), json::noting), declared, input)));
+        typed(Calls.arguments(Requests.body(request), json::noting), declared, input).forOverload(overload(request))));
     return true;
   }
 
@@ -103,10 +107,12 @@ record TypedBodies(Host host, Calls calls) {
   private TypedCall callPlainly(RoutingContext request, String actor, String operation, ClassApi api, byte[] body) {
     CallSchema signature = api.operation(operation);
     ExactJson json = new ExactJson();
-    Arguments given = Calls.arguments(body, in -> json.noting(UntaggedJson.withoutTags(in, 1)));
+    Arguments given = Calls.arguments(body, in -> json.noting(UntaggedJson.withoutTags(in, 1)))
+        .forOverload(overload(request));
     Decoder input = inputOfCall(request, actor, operation, json, api.schema()).withoutTags();
     HttpCall call = calls.call(request, actor, operation,
-        typed(given, api.schema() != null ? signature : ofPlainMethod(actor, operation, given), input));
+        typed(given, api.schema() != null ? signature : ofPlainMethod(actor, operation, given), input)
+            .forOverload(given.overload()));
     call.answerPlainly(signature.result());
     return new TypedCall(call, input);
   }

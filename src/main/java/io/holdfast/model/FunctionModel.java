@@ -122,7 +122,7 @@ public final class FunctionModel {
    * @throws BadArguments when an argument is missing, unknown or of the wrong kind
    */
   public Object[] bind(Arguments arguments) {
-    return parameters.bind(arguments);
+    return parameters.bind(parameters.input(arguments));
   }
 
   /** Converts a result to a value. @throws IllegalArgumentException when it has none */

@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.schema.Spellings;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.List;
@@ -79,19 +80,7 @@ public final class Names {
 
   /** {@code compareAndSet} becomes {@code compare_and_set}. */
   public static String snakeCase(String javaName) {
-    StringBuilder out = new StringBuilder(javaName.length() + 4);
-    for (int i = 0; i < javaName.length(); i++) {
-      char c = javaName.charAt(i);
-      if (Character.isUpperCase(c)) {
-        if (i > 0) {
-          out.append('_');
-        }
-        out.append(Character.toLowerCase(c));
-      } else {
-        out.append(c);
-      }
-    }
-    return out.toString();
+    return Spellings.snakeCase(javaName);
   }
 
   /** The names of its {@link Formerly}, in snake case. */

@@ -65,6 +65,7 @@ public final class OperationModel {
   private final Parameters parameters;
   private final Conversion result;
   private final boolean limitsResult;
+  private final boolean readsInput;
   private final boolean answersWithData;
   private final boolean triesArguments;
   private final boolean triesResult;
@@ -119,12 +120,13 @@ public final class OperationModel {
     versions = new CallVersions(this, isTried);
     int count = method.getParameterCount();
     parameters = new Parameters(typeName + "." + name, IntStream.range(0, count)
-        .mapToObj(i -> new ParameterModel(method.getParameters()[i], form.parameters().get(i),
+        .mapToObj(i -> new ParameterModel(method.getParameters()[i], form.parameters().get(i), variables,
             plain != null && plain.isBehindProxy() ? "arg" + i : null)).toList(),
         plain != null && method.isVarArgs());
     result = form.result();
     // The results of Holdfast's own operations are parts of what the host holds anyway.
     limitsResult = plain != null || !isOfHoldfast(method.getDeclaringClass());
+    readsInput = limitsResult || parameters().stream().anyMatch(ParameterModel::takesCalls);
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
     triesArguments = isTried && !Arrays.stream(method.getGenericParameterTypes()).allMatch(t -> isPlain(t, variables));
     triesResult = isTried && !isPlain(resultType(method), variables);
@@ -162,6 +164,7 @@ public final class OperationModel {
     parameters = new Parameters(typeName + "." + name, List.of());
     result = new Conversions(Conversions.TypeUse.ANY).of(Value.class, TypeBindings.emptyBindings());
     limitsResult = false;
+    readsInput = false;
     answersWithData = false;
     triesArguments = false;
     triesResult = false;
@@ -317,6 +320,15 @@ public final class OperationModel {
   /** The method that was read; null if the operation has overloads, or its object lives in another process. */
   public Method method() {
     return method;
+  }
+
+  /**
+   * Reads the arguments of a caller, who can correct them. A call that was stored goes to {@link #run} without this.
+   *
+   * @throws BadArguments if a record in them has an unknown key, or lacks a number or a collection without a default
+   */
+  public Arguments input(Arguments arguments) {
+    return readsInput ? parameters.input(arguments) : arguments;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeBindings;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.plain.Signatures;
 import io.holdfast.value.DictValue;
@@ -119,7 +120,7 @@ public final class Options {
       return overloads.choose(Arguments.named(given)).complete(given);
     }
     Value[] values = parameters.values(Arguments.named(given));
-    parameters.bind(values); // wrong kinds are told here, before anything is made
+    parameters.bind(parameters.input(Arguments.named(given))); // wrong kinds are told here, before anything is made
     Map<Value, Value> all = new LinkedHashMap<>();
     for (int i = 0; i < values.length; i++) {
       all.put(new StringValue(parameters.models().get(i).name()), values[i]);
@@ -129,7 +130,16 @@ public final class Options {
 
   /** Makes a new instance, with the options that {@link #complete} returned. Throws what the constructor throws. */
   public Object create(DictValue complete) throws Throwable {
-    return create(Arguments.named(complete));
+    Arguments stored = Arguments.named(complete);
+    if (overloads != null) {
+      return overloads.choose(stored).create(complete);
+    }
+    try {
+      stored = parameters.input(stored);
+    } catch (BadArguments ofEarlierVersion) {
+      // What an earlier version has stored must still open.
+    }
+    return make(stored);
   }
 
   /**
@@ -138,9 +148,11 @@ public final class Options {
    * @throws io.holdfast.error.HoldfastException.BadArguments as {@link #complete}; then nothing was made
    */
   public Object create(Arguments arguments) throws Throwable {
-    if (overloads != null) {
-      return overloads.choose(arguments).create(arguments);
-    } else if (constructor == null) {
+    return overloads != null ? overloads.choose(arguments).create(arguments) : make(parameters.input(arguments));
+  }
+
+  private Object make(Arguments arguments) throws Throwable {
+    if (constructor == null) {
       throw new IllegalStateException("objects of this type cannot be created by name; "
           + "the program that has them deploys them");
     }

@@ -131,6 +131,30 @@ final class Parameters {
     return values;
   }
 
+  /** See {@link OperationModel#input}. */
+  Arguments input(Arguments arguments) {
+    boolean hasParts = false;
+    for (int i = 0; !hasParts && i < arguments.size(); i++) {
+      hasParts = arguments.value(i) != null && ValueParts.hasParts(arguments.value(i));
+    }
+    if (!hasParts) {
+      return arguments;
+    }
+    Value[] values = values(gather(arguments) ? gathered(arguments) : arguments);
+    boolean differs = false;
+    for (int i = 0; i < values.length; i++) {
+      Value given = values[i];
+      try {
+        values[i] = given == models.get(i).absent() ? given : models.get(i).input(given);
+      } catch (IllegalArgumentException e) {
+        throw new BadArguments(owner + " cannot read '" + models.get(i).name() + "': " + e.getMessage());
+      }
+      differs |= values[i] != given;
+    }
+    return !differs ? arguments
+        : Arguments.positional(values).forOverload(arguments.overload()).withTypeArguments(arguments.typeArguments());
+  }
+
   Object[] bind(Arguments arguments) {
     return bind(values(gather(arguments) ? gathered(arguments) : arguments));
   }

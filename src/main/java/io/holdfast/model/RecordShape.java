@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.binding.ContainerUse;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.LazyHandle;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.UnfitPart;
@@ -55,6 +56,7 @@ public final class RecordShape implements Conversion {
   private final Class<?> type;
   private final String name;
   private final StringValue[] names;
+  private final StringValue[] inJava; // null for a component that has no other name
   private final Conversion[] conversions;
   private final MethodHandle[] accessors;
   private final MethodHandle[] longAccessors; // null for components of other types
@@ -94,6 +96,7 @@ public final class RecordShape implements Conversion {
     name = Names.snakeCase(type.getSimpleName());
     RecordComponent[] components = type.getRecordComponents();
     names = new StringValue[components.length];
+    inJava = new StringValue[components.length];
     conversions = new Conversion[components.length];
     accessors = new MethodHandle[components.length];
     longAccessors = new MethodHandle[components.length];
@@ -112,6 +115,9 @@ public final class RecordShape implements Conversion {
         if (!taken.add(names[i])) {
           throw new IllegalArgumentException("two components of the record " + type.getName() + " are called '"
               + names[i].value() + "' as values; rename one");
+        }
+        if (!names[i].value().equals(components[i].getName()) && !JacksonMarks.areOn(type)) {
+          inJava[i] = new StringValue(components[i].getName());
         }
         conversions[i] = conversion(components[i], record, parts);
         absentIfEmpty[i] = components[i].isAnnotationPresent(AbsentIfEmpty.class);
@@ -164,6 +170,7 @@ public final class RecordShape implements Conversion {
       boolean lacksCollection = false;
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
+        part = part == null && inJava[i] != null ? dict.entries().get(inJava[i]) : part;
         arguments[i] = part == null && absentIfEmpty[i] ? Optional.empty() : part(i, part);
         lacksCollection |= ImpliedDefaults.isOne(part);
       }

@@ -218,7 +218,8 @@ public final class CallBatch {
 
   private Value perform(SharedObject<?> object, BatchStep step) throws Throwable {
     running = step;
-    Object answer = object.run(step.operation(), step.arguments());
+    Object answer = object.run(step.operation(),
+        object.input(step.operation(), step.arguments(), object.turn().current().caller()));
     if (answer instanceof Future<?> future) {
       if (future.failed()) {
         throw future.cause();

@@ -55,6 +55,11 @@ public final class ObjectOptions {
     return type.options().stream().filter(ParameterModel::isChangeable).map(ParameterModel::name).toList();
   }
 
+  boolean hasAlwaysHad(String option, Value value) {
+    return value.equals(atCreation.get(option))
+        && changes.stream().allMatch(change -> value.equals(change.options().get(option)));
+  }
+
   private boolean hasHad(Value option, Value value) {
     return value.equals(atCreation.entries().get(option))
         || changes.stream().anyMatch(change -> value.equals(change.options().entries().get(option)));

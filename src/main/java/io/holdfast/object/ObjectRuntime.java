@@ -38,6 +38,7 @@ import io.holdfast.object.session.ObjectSession;
 import io.holdfast.object.session.ObjectSessions;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.session.SessionNotes;
+import io.holdfast.object.session.UsingSessions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -94,6 +95,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private final ObjectState state;
   private final Expiry expiry;
   private final boolean tracksUse; // only anonymous objects are dropped when idle
+  private final UsingSessions users; // null unless it tracks its use
   private long lastCallMs;
   private long ownCalls; // not volatile, which every call would pay for
   public int placeInUse = NOT_IN_USE; // among the objects in use of its event loop
@@ -113,6 +115,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     this.state = new ObjectState(live, sessions, turn);
     this.expiry = new Expiry(live, turn, this::expire);
     this.tracksUse = Names.isAnonymous(name);
+    users = tracksUse ? new UsingSessions() : null;
     object.attach(turn);
     if (object.deployment != null) {
       object.deployment.belongTo(name);
@@ -348,7 +351,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       throw live.whyEnded();
     }
     if (tracksUse) {
-      touch();
+      usedBy(call.caller().session());
     }
     checks.requireCurrent(call);
   }
@@ -809,6 +812,12 @@ public final class ObjectRuntime implements SessionLedger.Member {
     lastCallMs = host.clock().nowMs();
   }
 
+  /** The anonymous object stays while this session lives. */
+  void usedBy(String session) {
+    touch();
+    users.add(session, host.sessions());
+  }
+
   Optional<String> abort() {
     return object instanceof PlainObject<?> plain && !hasEnded() ? plain.abort() : Optional.empty();
   }
@@ -818,7 +827,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   void dropIfIdle(long sinceMs) {
-    if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs
+    if (users.anyLives(host.sessions())) {
+      touch();
+    } else if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs
         && turns.countOverlapping() == 0) {
       keepEnd(null, null);
       host.drop();

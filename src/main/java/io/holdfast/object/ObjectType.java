@@ -287,4 +287,11 @@ public final class ObjectType {
     }
     return made instanceof SharedObject<?> object ? object : PlainObject.of(made, state);
   }
+
+  /** The same for an object that a program asks for now, and that is neither restored nor moved. */
+  public SharedObject<?> createNew(DictValue completeOptions) {
+    SharedObject<?> made = create(completeOptions);
+    made.isNew = true;
+    return made;
+  }
 }

@@ -405,6 +405,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     run(runtime::touch);
   }
 
+  /** An anonymous object stays while this session lives. Callable from any thread. */
+  public void usedBy(String session) {
+    run(() -> runtime.usedBy(session));
+  }
+
   /** Ends the children that have not been called since that time. On any thread. */
   public void dropIdleChildren(long sinceMs) {
     if (runtime.isOfPlainClass()) {

@@ -2,6 +2,7 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.journal.format.CommonFact;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -17,6 +18,7 @@ import io.holdfast.model.marks.Changeable;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ public abstract class SharedObject<F> {
   boolean tellsUse;
   ObjectDeployment deployment; // null unless a user has deployed it as a verticle
   boolean serves; // false while facts are replayed, and in a copy
+  boolean isNew;
   List<KeptTimes> keptTimes = List.of(); // few objects have any
 
   /** Whether other calls run while the Future of a method is pending. */
@@ -219,6 +222,24 @@ public abstract class SharedObject<F> {
    */
   @ApiStatus.Internal
   protected void applyOptionsOf(SharedObject<?> changed) {
+  }
+
+  /** Whether a program has created the object just now, so that no earlier version has chosen its options. */
+  @ApiStatus.Internal
+  protected final boolean isNew() {
+    return isNew;
+  }
+
+  /** Whether the option is not known to have had another value. */
+  @ApiStatus.Internal
+  protected final boolean hasAlwaysHad(String option, Value value) {
+    return turn.options().hasAlwaysHad(option, value);
+  }
+
+  /** Commits a change as {@code change_options} does. That is never undone, so no operation may call this. */
+  @ApiStatus.Internal
+  protected final void changeOption(String option, Value value) {
+    turn.commitCommon(new CommonFact.OptionsChanged(turn.options().with(DictValue.of(option, value))));
   }
 
   /**
@@ -418,6 +439,11 @@ public abstract class SharedObject<F> {
     PromisedCall made = new PromisedCall(call);
     made.answer().onComplete(done -> host.run(() -> turn.next(() -> answered.accept(done))));
     host.run(() -> turn.lastKept().onSuccess(kept -> host.client().call(made))); // this turn is over then
+  }
+
+  /** The arguments for {@link #run}. See {@link OperationModel#input}. */
+  Arguments input(OperationModel operation, Arguments arguments, Caller caller) {
+    return Sender.hasWaited(caller) ? arguments : operation.input(arguments);
   }
 
   /** Runs the operation; what it returns may be a Future. */

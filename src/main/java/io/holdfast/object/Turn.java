@@ -111,8 +111,8 @@ public final class Turn {
     try {
       Object answer;
       try {
-        answer = common == null ? live.object.run(operation, call.arguments())
-            : operation.run(common, call.arguments());
+        answer = common != null ? operation.run(common, operation.input(call.arguments()))
+            : live.object.run(operation, live.object.input(operation, call.arguments(), call.caller()));
       } catch (PageFault fault) {
         throw fault;
       } catch (Throwable failure) {
@@ -216,6 +216,10 @@ public final class Turn {
       passed.changesState();
     }
     live.apply(fact);
+  }
+
+  ObjectOptions options() {
+    return live.options;
   }
 
   /** Commits when the {@link KeptTimes} without a date began. */

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
@@ -291,6 +292,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     origin = Origin.of(live.name, live.incarnation, ++operations, call == null ? null : call.origin());
     context = new OperationContext(live.host.codeContext(), origin, operation, call);
     return context.enter();
+  }
+
+  @Override
+  protected Arguments input(OperationModel operation, Arguments arguments, Caller caller) {
+    return super.input(operation, arguments, caller);
   }
 
   @Override

@@ -122,7 +122,7 @@ final class ObjectTable {
 
   /** A client has one reference more. */
   void increase(Referent referent) {
-    if (!referent.isActor() && !referent.refer(nowMs.getAsLong())) {
+    if (!referent.isActor() && !referent.refer()) {
       throw unknown(referent.ident());
     }
   }

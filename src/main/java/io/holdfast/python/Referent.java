@@ -31,7 +31,6 @@ final class Referent {
   private boolean inChild; // a child process has called it
   private boolean escaped; // its proxy was part of a value, so an object may hold it
   private long forgottenSinceMs = REFERRED;
-  private long unusedSinceMs;
   private boolean gone;
 
   /** How a client last spelled the server's address; null for what the connection sees. */
@@ -126,13 +125,12 @@ final class Referent {
   // ---------------------------------------------------------------- who needs it
 
   /** A client has one reference more. @return false when it has been removed */
-  synchronized boolean refer(long nowMs) {
+  synchronized boolean refer() {
     if (gone) {
       return false;
     }
     references++;
     taken++;
-    unusedSinceMs = nowMs;
     forgottenSinceMs = REFERRED;
     return true;
   }
@@ -170,7 +168,6 @@ final class Referent {
   /** A connection that has called it is closed. */
   synchronized void leave(long nowMs) {
     callers--;
-    unusedSinceMs = nowMs;
   }
 
   synchronized int references() {
@@ -185,11 +182,6 @@ final class Referent {
   /** Whether an open connection has called it. */
   synchronized boolean isInUse() {
     return callers > 0;
-  }
-
-  /** When the last connection that had called it was closed, or a reference was taken, whichever was later. */
-  synchronized long unusedSinceMs() {
-    return unusedSinceMs;
   }
 
   synchronized boolean isGone() {
@@ -213,11 +205,6 @@ final class Referent {
     } else if (forgottenSinceMs == REFERRED) {
       forgottenSinceMs = nowMs;
     }
-  }
-
-  /** Marks it as removed, although clients refer to it, if it is unused since that time. @return as above */
-  synchronized boolean removeUnused(long sinceMs) {
-    return callers == 0 && unusedSinceMs <= sinceMs && remove();
   }
 
   private boolean remove() {

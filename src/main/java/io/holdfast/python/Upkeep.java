@@ -6,7 +6,6 @@ import io.holdfast.model.reference.ReferenceNames;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -15,19 +14,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes the objects of Python clients that nobody needs any more.
  *
  * <p>An object without references stays for the time of grace, because a proxy may be on its way to a process that has
- * not counted its reference yet. Time never removes an object with references: the protocol does not tell a killed
- * client from an idle one. Such objects are removed only when the host is short of memory, the longest unused first,
- * and never while a connection is open that has called them. Thread-safe.
+ * not counted its reference yet. An object with references is never removed, even if memory is short: the protocol
+ * does not tell a killed client from an idle one. Thread-safe.
  */
 final class Upkeep {
-  private static final Logger LOG = LoggerFactory.getLogger(PythonEntrance.class);
   private static final long LONGEST_BETWEEN_TRACES_MS = 15_000;
   /** A trace is followed by this many times its length without one: large states take long to look through. */
   private static final int RESTS_AFTER = 20;
@@ -103,30 +98,24 @@ final class Upkeep {
   /**
    * Removes those that no object was found to hold at that time and since. One look is not enough: a value may be moved
    * from an object that is looked at later to one that was looked at before.
-   *
-   * @return how many no object holds now
    */
-  private int removeUnheld(List<Referent> unreferenced, Map<String, Set<String>> references, long nowMs, long sinceMs) {
+  private void removeUnheld(List<Referent> unreferenced, Map<String, Set<String>> references, long nowMs,
+      long sinceMs) {
     Set<String> held = reachedFrom(referent -> referent.references() > 0, references);
-    int unheld = 0;
     for (Referent referent : unreferenced) {
-      boolean isHeld = held.contains(referent.ident());
-      unheld += isHeld ? 0 : 1;
-      referent.seen(isHeld, nowMs);
+      referent.seen(held.contains(referent.ident()), nowMs);
       if (referent.removeForgotten(sinceMs)) {
         table.drop(referent);
       }
     }
-    return unheld;
   }
 
   // ---------------------------------------------------------------- short of memory
 
   /**
-   * Removes the objects without references, without the time of grace. If there are none and {@code isShort}, removes
-   * one half of the objects that have references but were not used for the time of grace: the half unused for longer.
+   * Removes the objects without references, without the time of grace.
    *
-   * @param isShort whether objects that clients refer to may go
+   * @param isShort whether to look through all objects for those that were taken out of their containers
    * @return completes when those without references are dropped
    */
   Future<?> makeRoom(boolean isShort) {
@@ -136,34 +125,7 @@ final class Upkeep {
       return Future.join(drops);
     }
     List<Referent> unreferenced = table.all().stream().filter(Referent::isHeldAtMost).toList();
-    return trace(references -> {
-      if (removeUnheld(unreferenced, references, now, now - 1) == 0) {
-        removeUnused(references, now - graceMs);
-      }
-    });
-  }
-
-  /** One that clients refer to and no open connection has called, as it was when it was looked at. */
-  private record Unused(Referent referent, long sinceMs) {
-  }
-
-  private void removeUnused(Map<String, Set<String>> references, long untilMs) {
-    Set<String> needed = reachedFrom(Referent::isInUse, references);
-    List<Unused> unused = table.all().stream()
-        .filter(referent -> referent.isCounted() && referent.references() > 0 && !needed.contains(referent.ident()))
-        .map(referent -> new Unused(referent, referent.unusedSinceMs())).filter(one -> one.sinceMs <= untilMs)
-        .sorted(Comparator.comparingLong(Unused::sinceMs)).toList();
-    int removed = 0;
-    for (Unused one : unused.subList(0, (unused.size() + 1) / 2)) {
-      if (one.referent.removeUnused(untilMs)) {
-        table.drop(one.referent);
-        removed++;
-      }
-    }
-    if (removed > 0) {
-      LOG.warn("memory is short: removed {} objects of Python clients that no open connection has called, those unused "
-          + "for longest; {} more are left", removed, unused.size() - removed);
-    }
+    return trace(references -> removeUnheld(unreferenced, references, now, now - 1));
   }
 
   // ---------------------------------------------------------------- what holds what

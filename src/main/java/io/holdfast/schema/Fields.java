@@ -178,6 +178,22 @@ public final class Fields implements Type {
     return field != null ? field : byFormerName.get(name);
   }
 
+  /** Also finds it by its other spelling. */
+  public Field findGiven(Value name) {
+    Field field = findEver(name);
+    return field != null ? field : spelled(name);
+  }
+
+  /** A class of Java takes a name both as Java spells it, and in snake case. Returns null if it means no field. */
+  Field spelled(Value name) {
+    if (owner.isOfPython || readsUndeclared(name) || !(name instanceof StringValue given)) {
+      return null;
+    }
+    String snake = Spellings.snakeCase(given.value());
+    return components.stream().filter(each -> Spellings.snakeCase(each.name.value()).equals(snake)).findFirst()
+        .orElse(null);
+  }
+
   boolean readsUndeclared(Value name) {
     return owner.keepsUnknown || owner.otherNames.contains(name);
   }

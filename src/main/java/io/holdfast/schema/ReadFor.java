@@ -36,6 +36,11 @@ public enum ReadFor {
     return this == STATE || this == STORAGE;
   }
 
+  /** Whether a caller may have spelled the names. */
+  boolean takesSpellings() {
+    return this == CALL || this == WAITING_CALL || this == UNNAMED_CALL || this == COMPLETION;
+  }
+
   boolean onlyLooks() {
     return this == TYPED_READ || this == RESULT;
   }

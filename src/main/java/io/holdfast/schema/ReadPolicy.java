@@ -77,7 +77,7 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
   /** The function gets each collection and its copy, and returns the copy. */
   public Value read(Value value, Type type, BinaryOperator<Value> copied) {
     if (type.core() instanceof Fields fields && value instanceof DictValue record && fields.areLeaves()
-        && fields.areExactlyIn(record)) {
+        && fields.areExactlyIn(record) && !(purpose == ReadFor.CALL && fields.owner().isBean())) {
       return value;
     }
     Resolver resolver = new Resolver(purpose, versions, copied);
@@ -115,6 +115,10 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
       throw new IllegalArgumentException("two keys of a map" + where(resolver.repeatedKey.outer()) + " would become "
           + "the same; raise the version, and merge them in its upgrade");
     }
+    if (purpose == ReadFor.CALL) {
+      judgeInput(resolver, operation);
+      return;
+    }
     for (Misfit misfit : resolver.misfits) {
       judgeNames(misfit);
       if (operation != null) {
@@ -131,6 +135,21 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
     }
   }
 
+  /** Somebody waits for this call, and can correct it. So nothing is dropped or made up. */
+  private void judgeInput(Resolver resolver, String operation) {
+    for (List<Misfit> misfits : List.of(resolver.misfits, resolver.unchecked)) {
+      for (Misfit misfit : misfits) {
+        judgeNames(misfit);
+        judgeCollections(misfit, operation);
+      }
+    }
+    Walk.Place at = resolver.nullPrimitive;
+    if (at != null) {
+      throw new IllegalArgumentException("the call has null for " + at.key() + where(at.outer()) + ", which is a "
+          + "primitive; pass a value, or give the field a type such as Integer");
+    }
+  }
+
   private void judgeNames(Misfit misfit) {
     Field required = misfit.missing().stream().filter(Field::isRequired).findFirst().orElse(null);
     boolean isLost = purpose.isStored() && !misfit.type().owner().isBean()
@@ -143,7 +162,8 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
       decline(misfit, isLost, lacks(misfit, misfit.unknown()) + ", which would be lost. " + IF_RENAMED);
     } else if (required != null) {
       decline(misfit, false, "the value lacks the component " + required.name() + where(misfit.at()) + ", which has "
-          + "no default. Make it an Optional, or mark it @Default");
+          + "no default. " + (misfit.type().owner().isBean() ? "Give the field an initial value other than 0, or mark "
+              + "it @JsonInclude(NON_DEFAULT)" : "Make it an Optional, or mark it @Default"));
     }
   }
 
@@ -152,11 +172,10 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
     for (Field each : misfit.missing()) {
       if (each.isDemanded() && !mayPredateMark(misfit, each)) {
         throw new IllegalArgumentException("the call lacks " + each.name() + where(misfit.at()) + ", which is "
-            + "required; pass it, even if it is empty");
+            + "required; pass it, even if it is empty, or mark it @Default");
       } else if (ImpliedDefaults.isOne(each.absent()) && misfit.others().allHave(each)) {
         warnings.advise("A call of " + operation + " lacked " + each.name() + where(misfit.at()) + ", and ran with "
-            + "an empty collection. " + (each.isDemanded() ? "It is required, so correct the actor that has sent the "
-            + "call." : "Mark it @JsonProperty(required = true) to refuse such calls, or @Default to allow them."));
+            + "an empty collection, because it was stored like that. Correct its sender, or mark it @Default.");
       }
     }
   }
@@ -193,7 +212,7 @@ public record ReadPolicy(ReadFor purpose, Warnings warnings, Supplier<List<Type>
 
   private void decline(Misfit misfit, boolean isSurelyWrong, String cause) {
     String why = cause + (purpose.isStored() ? "; or run the class that has stored it; or raise @StateVersion, and "
-        + "convert it" : purpose == ReadFor.CALL ? "; or correct the call"
+        + "convert it" : purpose == ReadFor.CALL ? "; or correct the call: the class has " + misfit.type().names()
         : "; or run the version of the class that has written it");
     if (isSurelyWrong || STRICTLY.get() != null || !mayBeOfLenientClass(misfit)) {
       throw new IllegalArgumentException(why);

@@ -22,6 +22,8 @@ final class Resolver extends Walk {
   final List<Misfit> misfits = new ArrayList<>();
   /** Those in values whose form Jackson decides. */
   final List<Misfit> unchecked = new ArrayList<>();
+  /** Null unless a call has null for a primitive of a bean, which Jackson would read as 0 or false. */
+  Place nullPrimitive;
   /** Null unless two keys of a map have become the same. */
   Place repeatedKey;
 
@@ -54,6 +56,7 @@ final class Resolver extends Walk {
     Value read = inner.visit(value, union.choose(value), at);
     unchecked.addAll(inner.misfits);
     unchecked.addAll(inner.unchecked);
+    nullPrimitive = nullPrimitive != null ? nullPrimitive : inner.nullPrimitive;
     return inner.repeatedKey == null ? read : value;
   }
 
@@ -101,6 +104,14 @@ final class Resolver extends Walk {
 
   @Override
   protected DictValue record(DictValue stored, Fields fields, Place at) {
+    if (purpose == ReadFor.CALL && fields.owner().isBean()) {
+      stored.entries().forEach((name, value) -> {
+        Field field = value == Value.none() ? fields.findGiven(name) : null;
+        if (field != null && field.omitted() != null) {
+          nullPrimitive = new Place(at, stored, fields, name);
+        }
+      });
+    }
     if (!fields.areExactlyIn(stored)) {
       Map<Value, Value> read = new LinkedHashMap<>();
       misfits.add(match(stored, fields, at, read));
@@ -128,6 +139,7 @@ final class Resolver extends Walk {
     OtherVersions others = others(at).of(stored);
     List<Value> unknown = new ArrayList<>();
     List<Value> unused = new ArrayList<>();
+    List<Value> empty = new ArrayList<>(); // of the names that no version has
     // One annotated name would make the conversion take the whole record for the annotated form.
     Function<Field, Value> nameOf = fields.components().stream().anyMatch(each -> stored.entries()
         .containsKey(each.plainName()) && fields.get(each.plainName()) == null) ? Field::plainName : Field::name;
@@ -135,7 +147,8 @@ final class Resolver extends Walk {
       Field own = fields.get(name);
       Field field = own != null ? own : fields.components().stream()
           .filter(each -> !each.isIn(stored.entries()) && !each.isIn(read))
-          .filter(each -> each.formerly().contains(name) || others.formerNames(name).anyMatch(each.name()::equals))
+          .filter(each -> each.formerly().contains(name) || others.formerNames(name).anyMatch(each.name()::equals)
+              || purpose.takesSpellings() && fields.spelled(name) == each)
           .findFirst().orElse(null);
       if (field != null) {
         read.put(own != null ? name : nameOf.apply(field), field(stored, name, field, fields, at));
@@ -145,10 +158,15 @@ final class Resolver extends Walk {
         read.put(name, value);
         if (!others.isDefault(name, value)) {
           (purpose.isStored() || !fields.owner().takesUnknown() || others.have(name) ? unknown : unused).add(name);
+        } else if (!others.have(name) && !fields.owner().takesUnknown()) {
+          empty.add(name);
         }
       }
     });
     List<Field> absent = fields.components().stream().filter(each -> !each.isIn(read)).toList();
+    if (purpose == ReadFor.CALL && !absent.isEmpty()) { // then it is a typo, and not the field of a newer caller
+      unknown.addAll(empty);
+    }
     List<Field> missing = absent.stream().filter(each -> !each.mayBeOmitted()).collect(Collectors.toList());
     Field successor = (purpose.isStored() ? absent : missing).stream()
         .filter(each -> unknown.stream().anyMatch(name -> !others.haveBoth(name, each.name())))

@@ -57,6 +57,23 @@ public final class Spellings {
   private Spellings() {
   }
 
+  /** {@code raiseSalary} becomes {@code raise_salary}. */
+  public static String snakeCase(String javaName) {
+    StringBuilder out = new StringBuilder(javaName.length() + 4);
+    for (int i = 0; i < javaName.length(); i++) {
+      char c = javaName.charAt(i);
+      if (Character.isUpperCase(c)) {
+        if (i > 0) {
+          out.append('_');
+        }
+        out.append(Character.toLowerCase(c));
+      } else {
+        out.append(c);
+      }
+    }
+    return out.toString();
+  }
+
   static Boolean flag(String text) {
     String word = text.toLowerCase(Locale.ROOT);
     return TRUE.contains(word) ? Boolean.TRUE : FALSE.contains(word) ? Boolean.FALSE : null;

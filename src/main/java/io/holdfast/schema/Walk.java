@@ -137,11 +137,11 @@ public abstract class Walk {
   public static Type typeOfPart(Type type, Value key) {
     if (type instanceof Union candidates) {
       List<Type> parts = candidates.members().stream()
-          .filter(each -> !each.isRecord() || each.fields().findEver(key) != null).map(each -> typeOfPart(each, key))
+          .filter(each -> !each.isRecord() || each.fields().findGiven(key) != null).map(each -> typeOfPart(each, key))
           .toList();
       return parts.isEmpty() ? Type.ANYTHING : new Union(parts, false);
     }
-    Field field = type instanceof Fields fields ? fields.findEver(key) : null;
+    Field field = type instanceof Fields fields ? fields.findGiven(key) : null;
     return field != null ? field.type() : Objects.requireNonNullElse(type.part(key), Type.ANYTHING);
   }
 }

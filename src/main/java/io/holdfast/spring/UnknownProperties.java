@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -17,7 +16,9 @@ import org.springframework.core.env.Environment;
 
 /** Finds misspelled properties. One that is ignored could leave a replica alone, or its data in the wrong place. */
 final class UnknownProperties {
-  private static final Logger log = LoggerFactory.getLogger(UnknownProperties.class);
+  /** What Kubernetes sets for a service whose name begins with ours. */
+  private static final Pattern OF_SERVICE =
+      Pattern.compile(".*\\.(service\\.(host|port(\\..+)?)|port(\\W+\\d+\\W+(tcp|udp|sctp).*)?)");
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(HoldfastProperty.PREFIX);
   private static final ConfigurationPropertyName OF_COPIED_EXAMPLE = ROOT.append("config");
 
@@ -25,7 +26,7 @@ final class UnknownProperties {
   }
 
   /**
-   * Returns a line for each, without its value. Variables and system properties only get a warning, and only below a
+   * Returns a line for each, without its value. Variables and system properties count only below a
    * group such as {@code holdfast.cluster}: other programs and Kubernetes also set some that begin with our name.
    */
   static List<String> in(Environment environment) {
@@ -35,12 +36,9 @@ final class UnknownProperties {
         boolean isOwn = new UnboundElementsSourceFilter().apply(source);
         for (ConfigurationPropertyName name : names.filter(ROOT::isAncestorOf)) {
           ConfigurationProperty found = source.getConfigurationProperty(name);
-          if (found == null || "".equals(found.getValue()) || isKnown(name, isOwn)) {
-            continue;
-          } else if (isOwn) {
+          if (found != null && !"".equals(found.getValue()) && !isKnown(name, isOwn)
+              && (isOwn || !groupOf(name).equals(ROOT) && !OF_SERVICE.matcher(name.toString()).matches())) {
             problems.add(describe(name));
-          } else if (!groupOf(name).equals(ROOT)) {
-            log.warn("{}", describe(name));
           }
         }
       }

@@ -18,8 +18,8 @@ import java.util.Optional;
     + "Messages are numbered from 1; reading does not remove them. Options: history, how many of the latest messages "
     + "are kept, at most 1,000,000; history_bytes, how many bytes they may take together, roughly. The oldest are "
     + "dropped first; reading one that was dropped fails with Gap, unless the call has skip_lost. A subscription "
-    + "is a named position. The topic keeps it when the reader's session ends, and it does not keep messages from "
-    + "being dropped.")
+    + "is a named position. The topic keeps it when the reader's session ends, and keeps the messages that it has "
+    + "not acknowledged, even beyond history.")
 public interface SharedTopic<V> extends TopicShortForms<V> {
   /** The most subscriptions of one topic. */
   int MOST_SUBSCRIPTIONS = 10_000;
@@ -28,7 +28,8 @@ public interface SharedTopic<V> extends TopicShortForms<V> {
   int LONGEST_NAME = 255;
 
   @Operation(value = "Publishes a message and returns its number. Fails with TooLarge if the message alone is larger "
-      + "than history_bytes.", grows = true)
+      + "than history_bytes. Fails with Full if the messages that a subscription has not acknowledged would exceed "
+      + "history_bytes, or be more than 1,000,000.", grows = true)
   Future<Long> publish(V message);
 
   @Operation(value = "Publishes 1 to 10,000 messages, all of them or none, with no other message between them. Returns "
@@ -64,6 +65,10 @@ public interface SharedTopic<V> extends TopicShortForms<V> {
       + "moves back. Fails with KeyError if there is no such subscription, and with BadArguments if the message is not "
       + "published yet.")
   Future<Long> acknowledge(String name, long number);
+
+  @Operation("With true, subscriptions keep no messages from being dropped: a publisher never fails with Full, and a "
+      + "slow reader fails with Gap. A new topic has false.")
+  Future<Void> dropUnread(boolean drops);
 
   @Operation("Removes a subscription. Returns true if there was one.")
   Future<Boolean> unsubscribe(String name);

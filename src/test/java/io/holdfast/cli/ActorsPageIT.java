@@ -172,6 +172,7 @@ class ActorsPageIT {
   @Test
   void whatAnotherObjectDropsIsTextAndIsNotTakenForDeadLetters() throws IOException {
     await(host.create("topic", "news", DictValue.of("history", 1)));
+    await(objects.call("news", "drop_unread", true));
     await(objects.topic("news").subscribe("<img src=x>"));
     await(objects.call("news", "publish_many", List.of(1, 2, 3)));
     browser.awaitHeading("news has dropped something");

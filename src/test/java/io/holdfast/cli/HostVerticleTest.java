@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** A {@link HostVerticle} among the other verticles of an application. */
 class HostVerticleTest {
@@ -237,13 +235,12 @@ class HostVerticleTest {
   }
 
   @Test
-  void settingsOfTheProcessChangeNothing() {
-    Logger told = (Logger) LoggerFactory.getLogger("io.holdfast.cli.Server");
-    told.setLevel(Level.INFO);
-    await(deploy(vertx, config.put("inMemory", true).put("logLevels", JsonArray.of("some.library=off"))));
-    told.setLevel(null);
-    assertThat(((Logger) LoggerFactory.getLogger("some.library")).getLevel()).isNull();
-    assertThat(logged("config: logLevels has no effect")).hasSize(1);
+  void aSettingOfTheProcessFailsTheStart() {
+    JsonObject wrong = config.put("inMemory", true).put("logLevels", JsonArray.of("some.library=off"))
+        .put("logFormat", "json").put("eventLoops", 3)
+        .put("cluster", JsonObject.of("configFile", "cluster.xml", "eventBusPort", 1));
+    assertThatThrownBy(() -> await(deploy(vertx, wrong))).hasMessageContainingAll("logLevels", "logFormat",
+        "eventLoops", "cluster.configFile", "cluster.eventBusPort", "a HostVerticle cannot apply");
   }
 
   @Test

@@ -10,10 +10,13 @@ import io.holdfast.host.Host;
 import io.holdfast.kit.Closing;
 import io.holdfast.types.SharedTopic;
 import io.holdfast.types.TopicOptions;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +38,7 @@ class OptionsAndLossesTest {
         new Permission(List.of(new NamePattern("news")), List.of(), List.of("reads", "create", "publish")));
     objects = host.connect("press");
     news = objects.topic("news", Integer.class, new TopicOptions().setHistory(2));
+    objects.call("news", "drop_unread", true).await();
     news.subscribe("archive").await();
   }
 
@@ -77,5 +81,12 @@ class OptionsAndLossesTest {
         .anyMatch(line -> line.matches("news +topic +dropped unread messages +3 +\\d+ s ago"));
     assertThat(metrics.get("holdfast.losses").tags("type", "topic", "outcome", "dropped", "what", "unread messages")
         .functionCounter().count()).isEqualTo(3);
+  }
+
+  @Test
+  void aChosenLimitOfDeadLettersStaysEvenIfItIsTheFormerDefault() {
+    objects.host().create("queue", Optional.of("jobs"), DictValue.of("max_dead_letters", 1_000)).await();
+    assertThat(((DictValue) objects.describe("jobs").await().get("options")).get("max_dead_letters"))
+        .isEqualTo(Value.of(1_000));
   }
 }

@@ -107,6 +107,7 @@ class RestoredNumbersTest {
   void aSubscriptionReadsEachMessageOnceAcrossTheSkippedNumbers() throws Exception {
     try (KeptHost host = start("data")) {
       host.make("topic", "short", "history", 2).call("short", "subscribe", "reader");
+      host.call("short", "drop_unread", true);
       host.call("short", "publish", "old");
     }
     journal("export first");

@@ -128,4 +128,9 @@ class QueueConsumerTest {
     await(ended.otherwiseEmpty());
     assertThat(ended.cause()).isInstanceOf(HoldfastException.class);
   }
+
+  @Test
+  void aJobHasNoTimeLimitUnlessOneIsChosen() {
+    assertThat(new ConsumeOptions().fixed().timeLimitMs()).isZero();
+  }
 }

@@ -103,7 +103,9 @@ class DeployedFromVerticleTest {
         new JsonObject().put("op", "open"))).body();
     await(vertx.eventBus().request(session.getString("address"), session.copy().put("op", "renew")));
     Host host = Host.of(vertx).orElseThrow();
-    await(await(SharedObjects.connect(vertx)).host().create("counter", Optional.empty(), DictValue.of()));
+    SharedObjects maker = await(SharedObjects.connect(vertx));
+    await(maker.host().create("counter", Optional.empty(), DictValue.of()));
+    await(maker.close());
     until("its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 1);
   }
 
@@ -112,6 +114,8 @@ class DeployedFromVerticleTest {
     await(vertx.deployVerticle(sharing(new HostOptions(), "visits", Visits::new)));
     assertThatThrownBy(() -> await(vertx.deployVerticle(sharing(new HostOptions().setData(data), "b", Visits::new))))
         .hasMessageContaining("does not have that journal");
+    assertThatThrownBy(() -> await(vertx.deployVerticle(sharing(new HostOptions().setMaxObjects(5), "b", Visits::new))))
+        .hasMessageContaining("another value of maxObjects");
     assertThatThrownBy(() -> await(vertx.deployVerticle(sharing(new HostOptions(), "visits", () -> new Visits() { }))))
         .isInstanceOf(WrongType.class);
     assertThatThrownBy(() -> await(Host.start(vertx, new HostOptions()))).hasMessageContaining("has a host already");

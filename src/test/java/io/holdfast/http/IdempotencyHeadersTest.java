@@ -52,12 +52,13 @@ class IdempotencyHeadersTest extends HttpHost {
   }
 
   @Test
-  void aRequestThatAReleaseCouldAnswerOnlyGetsAWarning() {
+  void withACookieTheKeyCountsOnEveryRoute() {
     Program program = program().with("Authorization", "Bearer of-a-proxy");
     for (int i = 0; i < 2; i++) {
-      assertThat(post(program, "k", "/api/objects/sale%2F3/add", "[\"tea\"]").headers().get("warning"))
-          .contains("was ignored");
+      assertThat(post(program, "k", "/api/objects/sale%2F3/add", "[\"tea\"]").status()).isEqualTo(200);
     }
-    assertThat(teasOf(program, "3")).isEqualTo(2);
+    assertThat(teasOf(program, "3")).isOne();
+    make("counter", "stock");
+    assertThat(post(program, "k", "/api/objects/stock/add", "").error()).isEqualTo("BadArguments");
   }
 }

@@ -3,7 +3,6 @@ package io.holdfast.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.EntryModel;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Calls that leave out a collection: when that is silent, when it causes a warning, and when it is refused. */
+/** Calls that leave out a collection: they are refused, unless they were stored before the class had it. */
 class MissingCollectionsTest {
   private static final DictValue TEAM = DictValue.of("name", "red");
   private static final Map<String, Value> ARGUMENTS = Map.of("list", Value.of("red"), "set", Value.of("red"),
@@ -52,7 +51,8 @@ class MissingCollectionsTest {
     Future<Void> teams(List<Team> first);
   }
 
-  interface Unmarked {
+  @SharedType("club")
+  interface Required {
     record Team(String name, List<String> memberIds) { }
 
     Future<Void> list(String first, List<String> memberIds);
@@ -62,23 +62,6 @@ class MissingCollectionsTest {
     Future<Void> map(String first, Map<String, Long> memberIds);
 
     Future<Void> array(String first, long[] memberIds);
-
-    Future<Void> team(Team first);
-
-    Future<Void> teams(List<Team> first);
-  }
-
-  @SharedType("club")
-  interface Required {
-    record Team(String name, @JsonProperty(required = true) List<String> memberIds) { }
-
-    Future<Void> list(String first, @JsonProperty(required = true) List<String> memberIds);
-
-    Future<Void> set(String first, @JsonProperty(required = true) Set<String> memberIds);
-
-    Future<Void> map(String first, @JsonProperty(required = true) Map<String, Long> memberIds);
-
-    Future<Void> array(String first, @JsonProperty(required = true) long[] memberIds);
 
     Future<Void> team(Team first);
 
@@ -108,40 +91,34 @@ class MissingCollectionsTest {
 
   @ParameterizedTest
   @MethodSource("calls")
-  void onlyACollectionThatNoVersionHasLackedCausesAWarning(String name, boolean hasWaited) {
-    assertThat(call(name, hasWaited, Without.class, Unmarked.class)).containsAnyOf("[]", "{}");
-    assertThat(Warnings.during(() -> call(name, hasWaited, Unmarked.class))).as("objections of preflight").isEmpty();
-    assertThat(warnings.list()).isEmpty();
-    assertThat(call(name, hasWaited, Unmarked.class)).containsAnyOf("[]", "{}");
-    assertThat(warnings.list()).singleElement().asString().contains("of " + name, "'member_ids'", "required = true");
-  }
-
-  @ParameterizedTest
-  @MethodSource("calls")
-  void aRequiredOneIsRefusedUnlessTheCallWasStoredWhenItWasNot(String name, boolean hasWaited) {
+  void itIsRefusedUnlessTheCallWasStoredForAVersionWithoutIt(String name, boolean hasWaited) {
     assertThatThrownBy(() -> call(name, hasWaited, Required.class)).isInstanceOf(BadArguments.class)
-        .hasMessageContainingAll("'member_ids'", "required");
-    for (Class<?> earlier : List.of(Without.class, Unmarked.class)) {
-      if (hasWaited) {
-        assertThat(call(name, true, earlier, Required.class)).containsAnyOf("[]", "{}");
-      } else {
-        assertThatThrownBy(() -> call(name, false, earlier, Required.class)).isInstanceOf(BadArguments.class);
-      }
+        .hasMessageContainingAll("'member_ids'", "@Default");
+    if (hasWaited) {
+      assertThat(call(name, true, Without.class, Required.class)).containsAnyOf("[]", "{}");
+      assertThat(warnings.list()).isEmpty();
+    } else {
+      assertThatThrownBy(() -> call(name, false, Without.class, Required.class)).isInstanceOf(BadArguments.class);
     }
   }
 
   @Test
-  void aDeclaredDefaultIsSilentAndANewNameIsNoNewPart() {
-    interface Marked {
-      Future<Void> list(String first, @Default("[]") @JsonProperty(required = true) List<String> memberIds);
+  void aCallThatWasStoredWhenCallersCouldLeaveItOutStillRuns() {
+    String former = ValueJson.toText(schemaOf(Required.class).toValue()).replace(",\"member_ids\"]", "]");
+    OperationModel list = TypeModel.of(Required.class).operation("list");
+    Arguments stored = Arguments.of(ParameterNames.attach(Value.list(Value.of("red")), List.of("first")));
+    assertThat(list.bind(list.versions().arguments(stored, true, warnings,
+        List.of(ClassSchema.parse(ValueJson.fromText(former)), schemaOf(Required.class)))))
+        .containsExactly("red", List.of());
+  }
 
-      Future<Void> set(String first, @Formerly("memberIds") Set<String> people);
+  @Test
+  void aDeclaredDefaultApplies() {
+    interface Marked {
+      Future<Void> list(String first, @Default("[]") List<String> memberIds);
     }
 
     assertThat(call("list", false, Marked.class)).isEqualTo("[\"red\",[]]");
-    assertThat(warnings.list()).isEmpty();
-    call("set", false, Unmarked.class, Marked.class);
-    assertThat(warnings.list()).singleElement().asString().contains("'people'");
   }
 
   @Test
@@ -156,7 +133,7 @@ class MissingCollectionsTest {
   }
 
   @Test
-  void generatedClientsAndPreflightKnowTheMark() {
+  void generatedClientsAndPreflightKnowThatItIsRequired() {
     ClassSchema required = schemaOf(Required.class);
     assertThat(ClassApi.of(required).operation("list").parameters().all()).hasSize(2)
         .allMatch(field -> field.mustBeGiven());

@@ -116,42 +116,20 @@ class UpkeepTest {
   }
 
   @Test
-  void whenMemoryIsShortUnreferencedObjectsGoFirstAndTheLongestUnusedNext() throws Exception {
-    await(host.create("list", "named", DictValue.of()));
-    Referent inUse = list();
-    inUse.enter(false);
-    Referent held = list();
-    put(held, "named");
-    Referent longUnused = list();
-    now = 1;
+  void whenMemoryIsShortOnlyUnreferencedObjectsGo() throws Exception {
     Referent unused = list();
-    now = GRACE_MS;
-    Referent fresh = list();
     Referent released = list();
+    now = YEAR_MS;
     table.decrease(released);
-
-    now = GRACE_MS + 1;
-    await(upkeep.makeRoom(true));
+    for (int i = 0; i < 3; i++) {
+      await(upkeep.makeRoom(true));
+    }
     assertThat(isThere(released)).isFalse();
-    assertThat(isThere(longUnused)).isTrue();
-    await(upkeep.makeRoom(false));
-    assertThat(isThere(longUnused)).as("there may be garbage to collect").isTrue();
-    await(upkeep.makeRoom(true));
-    assertThat(isThere(longUnused)).isFalse();
-    assertThat(isThere(unused)).isTrue();
-    await(upkeep.makeRoom(true));
-    assertThat(isThere(unused)).isFalse();
-    await(upkeep.makeRoom(true));
-    assertThat(isThere(inUse) && isThere(held) && isThere(fresh)).as("they are needed, or may soon be").isTrue();
-    inUse.leave(now);
-    now += GRACE_MS;
-    await(upkeep.makeRoom(true));
-    assertThat(isThere(fresh)).as("it has been unused for longer than the other").isFalse();
-    assertThat(isThere(inUse)).isTrue();
+    assertThat(isThere(unused)).as("its program may only be idle").isTrue();
   }
 
   @Test
-  void whenMemoryIsShortWhatIsOutOfItsContainerGoesBeforeWhatClientsReferTo() throws Exception {
+  void whenMemoryIsShortWhatIsOutOfItsContainerGoes() throws Exception {
     await(host.create("list", "named", DictValue.of()));
     Referent unused = list();
     Referent taken = list();

@@ -190,13 +190,18 @@ final class SimulatedCluster {
   }
 
   SimulatedHost start(int machine, SimulatedHost.Deployment classes) {
+    return start(machine, classes, partitions);
+  }
+
+  /** As above, with its own setting for the number of partitions. */
+  SimulatedHost start(int machine, SimulatedHost.Deployment classes, int wanted) {
     SimulatedHost host = new SimulatedHost(this, machine, "host" + machine + "-" + ++starts);
     world.note(host + " starts");
     if (machine == hosts.size()) {
       hosts.add(host);
     }
     hosts.set(machine, host);
-    host.start(network, partitions, expected, classes);
+    host.start(network, wanted, expected, classes);
     onStart.accept(host);
     return host;
   }

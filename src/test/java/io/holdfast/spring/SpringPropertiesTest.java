@@ -118,12 +118,12 @@ class SpringPropertiesTest {
   }
 
   @Test
-  void variablesOfKubernetesAreIgnoredAndAMisspelledOneGetsAWarning() {
-    try (LogLines log = new LogLines(UnknownProperties.class).quiet()) {
-      properties(variables(Map.of("HOLDFAST_PORT", "tcp://x:1", "HOLDFAST_SERVICE_HOST", "x", "HOLDFAST_AUTHKEY", "k",
-          "HOLDFAST_CLUSTER_EXPCT", "3")));
-      assertThat(log.messages()).singleElement().asString().startsWith("unknown property holdfast.cluster.expct;");
-    }
+  void variablesOfKubernetesAreIgnoredAndAMisspelledOneFailsTheStart() {
+    properties(variables(Map.of("HOLDFAST_PORT", "tcp://x:1", "HOLDFAST_SERVICE_HOST", "x", "HOLDFAST_AUTHKEY", "k",
+        "HOLDFAST_CLUSTER_PORT", "tcp://x:1", "HOLDFAST_CLUSTER_PORT_7880_TCP_ADDR", "x",
+        "HOLDFAST_HTTP_SERVICE_HOST", "x", "HOLDFAST_HTTP_SERVICE_PORT_WEB", "1")));
+    assertThatThrownBy(() -> properties(variables(Map.of("HOLDFAST_CLUSTER_EXPCT", "3"))))
+        .hasMessageContaining("unknown property holdfast.cluster.expct;");
   }
 
   @Test

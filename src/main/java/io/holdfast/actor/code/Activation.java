@@ -4,6 +4,7 @@ import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.loop.OperationContext;
 import org.jetbrains.annotations.ApiStatus;
@@ -46,6 +47,11 @@ public record Activation(Cause cause, OperationModel operation, Call call, boole
     boolean isOutcome();
 
     MessageSent fact();
+  }
+
+  /** Whether the arguments were stored, by an actor or by a schedule. */
+  public boolean hasWaited() {
+    return cause.isTriedAgain() || Sender.SCHEDULED.equals(call.caller().holder());
   }
 
   /** Whether the operation runs as a continuation. */

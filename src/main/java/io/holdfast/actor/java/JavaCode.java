@@ -247,7 +247,7 @@ final class JavaCode implements ActorCode, ActorScope {
     }
 
     private Arguments arguments() {
-      return operation.versions().arguments(activation.call().arguments(), activation.cause().isTriedAgain(),
+      return operation.versions().arguments(activation.call().arguments(), activation.hasWaited(),
           type.warnings(), home.knownSchemas());
     }
 

@@ -89,8 +89,8 @@ final class PerKeyTurn implements CodeTurn {
     Future<?> returned;
     try {
       Arguments given = activation.call().arguments(); // an actor's message also has the names of its parameters
-      Object result = operation.run(target, activation.cause().isTriedAgain() ? ParameterNames.strip(given) : given,
-          scope);
+      Object result = operation.run(target, activation.cause().isTriedAgain() ? ParameterNames.strip(given)
+          : activation.hasWaited() ? given : operation.input(given), scope);
       returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
       returned = Future.failedFuture(thrown);

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.OnDemandNames;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
@@ -98,5 +99,11 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
   @Override
   protected boolean forgetsFactNumbers() {
     return true;
+  }
+
+  /** The code of an actor reads its arguments itself, because it knows the other versions of its class. */
+  @Override
+  protected final Arguments input(OperationModel operation, Arguments arguments, Caller caller) {
+    return arguments;
   }
 }

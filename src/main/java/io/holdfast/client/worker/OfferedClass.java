@@ -117,7 +117,7 @@ final class OfferedClass implements Offer {
     Arguments given = Answers.arguments(task.args(), task.named()).forOverload(asked.length > 1 ? asked[1] : null);
     try {
       OperationModel operation = model.overloadOf(model.operation(asked[0]), given);
-      return Answers.of(task.id(), () -> operation.run(instance, given), operation::resultValue);
+      return Answers.of(task.id(), () -> operation.run(instance, operation.input(given)), operation::resultValue);
     } catch (RuntimeException | Error refused) {
       return Answers.failed(task.id(), refused);
     }

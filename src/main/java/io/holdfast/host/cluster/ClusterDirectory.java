@@ -190,7 +190,7 @@ public final class ClusterDirectory implements Directory {
     clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting); // first, because a step may throw
     lookWhoBegins();
     division.look();
-    peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
+    peers.refusal().or(members::refusal).or(division::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
     if (leadership.leader() != null && hasMetEnough() && warnIfLasting(obstacle()).isEmpty()) {
       classes.started();
       firstVoters.started();

@@ -3,7 +3,6 @@ package io.holdfast.host.cluster;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Journal;
@@ -23,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,6 +53,7 @@ final class Division {
   private final Set<String> refused = new HashSet<>();
   private final Map<String, Long> loadedSinceMs = new HashMap<>(); // at the leader: by the prefixes of undecided types
   private int wanted; // partitions of a new cluster; 1 when that is settled
+  private String refusal; // null unless the cluster will not get them
   private boolean isAsking;
   private Future<Void> lastChange = Future.succeededFuture();
 
@@ -81,16 +82,21 @@ final class Division {
 
   // ---------------------------------------------------------------- any node
 
-  /** Whether a new cluster has the partitions that this node was started with, or will not get them. */
+  /** Whether a new cluster has the partitions that this node was started with. */
   boolean hasBegun() {
     return wanted == 1;
+  }
+
+  /** Why this node cannot start. */
+  Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
   }
 
   /** Asks the leader for what this node needs. It asks again at the next look if that is not ready. */
   void look() {
     if (first.leadership.leader() == null) {
       return;
-    } else if (wanted > 1 && !isAsking) {
+    } else if (wanted > 1 && !isAsking && refusal == null) {
       isAsking = true;
       ask(new Begin(wanted)).onComplete(this::begun);
     }
@@ -117,14 +123,15 @@ final class Division {
   private void begun(AsyncResult<Void> answer) {
     isAsking = false;
     int count = layouts.current().count();
-    if (answer.cause() instanceof Unavailable || answer.cause() instanceof Unknown) {
-      return;
-    } else if (count != wanted) {
-      logger.warn("this host was started with {} partitions, but its cluster has {}: {}", wanted, count,
-          answer.failed() ? answer.cause().getMessage() : count > 1 ? "that number never changes; correct the setting"
-              : "it had objects already; divide it with 'holdfast cluster partitions " + wanted + "'");
+    if (count == wanted && answer.succeeded()) {
+      wanted = 1;
+    } else if (answer.succeeded() || answer.cause() instanceof BadArguments || answer.cause() instanceof TooLarge) {
+      refusal = "this host was started with " + wanted + " partitions, but its cluster has " + count + ": "
+          + (answer.failed() ? answer.cause().getMessage()
+              : count > 1 ? "that number never changes; correct the setting"
+              : "it had objects already; start without the setting, and run 'holdfast cluster partitions " + wanted
+                  + "'");
     }
-    wanted = 1;
   }
 
   // ---------------------------------------------------------------- the leader

@@ -130,6 +130,10 @@ public final class ObjectService {
           if (name.isEmpty() && asked.session() != null) {
             asked.session().made(made.name());
           }
+          ObjectVerticle unnamed = name.isEmpty() ? objects.running(made.name()) : null;
+          if (unnamed != null) {
+            unnamed.usedBy(asked.call().caller().session());
+          }
         });
   }
 
@@ -192,7 +196,7 @@ public final class ObjectService {
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
       DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
-          () -> known.create(complete), loop);
+          () -> known.createNew(complete), loop);
       return name.isEmpty() ? made(maker.get().entry())
           : retry(TRIES, () -> findOrMake(asked, id, type, wanted, maker));
     } catch (HoldfastException refused) {
@@ -268,8 +272,8 @@ public final class ObjectService {
     if (wanted.durable().orElse(false)) {
       return Future.failedFuture(refusal);
     }
-    return claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
-        null), at -> Future.failedFuture(Missing.gone(name)));
+    return claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false,
+        () -> known.createNew(complete), null), at -> Future.failedFuture(Missing.gone(name)));
   }
 
   /** Makes a named object of an instance that the caller has; the name must be free. */

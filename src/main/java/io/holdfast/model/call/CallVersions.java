@@ -5,6 +5,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.binding.schemas.CallSchemas;
+import io.holdfast.model.binding.schemas.InputSchemas;
 import io.holdfast.model.binding.schemas.JavaSchemas;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Fields;
@@ -38,6 +39,7 @@ public final class CallVersions {
   private final boolean isDeclaredByUser;
   private final List<String> names;
   private volatile Fields parameters;
+  private volatile Fields input;
   private volatile Type result;
 
   public CallVersions(OperationModel operation, boolean isDeclared) {
@@ -59,6 +61,13 @@ public final class CallVersions {
     return parameters;
   }
 
+  private Fields input() {
+    if (input == null) {
+      input = new InputSchemas(false).parametersOf(operation);
+    }
+    return input;
+  }
+
   /**
    * Returns the arguments for {@link OperationModel#run}, which still checks their number and their types.
    *
@@ -76,14 +85,14 @@ public final class CallVersions {
     ReadFor purpose = !hasWaited ? ReadFor.CALL : given == stored ? ReadFor.UNNAMED_CALL : ReadFor.WAITING_CALL;
     ReadPolicy reader = ReadPolicy.of(purpose, warnings, known, this::parametersIn);
     try {
-      return read(given, written, reader);
+      return read(given, written, reader, hasWaited ? parameters : input());
     } catch (IllegalArgumentException unfit) {
       throw new BadArguments(operation.name() + " cannot read its arguments: " + unfit.getMessage());
     }
   }
 
   /** Arguments that cannot be named are left to {@code Parameters}, which refuses them. */
-  private Arguments read(Arguments given, List<Value> written, ReadPolicy reader) {
+  private Arguments read(Arguments given, List<Value> written, ReadPolicy reader, Fields wanted) {
     int count = given.positionalCount();
     List<Field> own = parameters.components();
     List<Value> its = written == null && count > own.size() ? reader.others().namesOf(count) : written;
@@ -97,7 +106,7 @@ public final class CallVersions {
         return given;
       }
     }
-    return Arguments.named(reader.arguments(operation.name(), new DictValue(named), written, parameters));
+    return Arguments.named(reader.arguments(operation.name(), new DictValue(named), written, wanted));
   }
 
   private boolean needsNoReading(Arguments given, List<Value> written) {

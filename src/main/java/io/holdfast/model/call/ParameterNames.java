@@ -42,7 +42,7 @@ public final class ParameterNames {
     // If some are missing, the call fails, or a decorator adds them at any position.
     boolean areInPlace = count < given.size() || own.stream().skip(count).noneMatch(Field::isRequired);
     Value[] values = new Value[given.size()];
-    Arrays.setAll(values, i -> reader.apply(given.value(i), i >= count ? parameters.findEver(Value.of(given.name(i)))
+    Arrays.setAll(values, i -> reader.apply(given.value(i), i >= count ? parameters.findGiven(Value.of(given.name(i)))
         : areInPlace && i < own.size() ? own.get(i) : null));
     return Arguments.mixed(IntStream.range(count, given.size()).mapToObj(given::name).toArray(String[]::new), values);
   }

@@ -1,5 +1,6 @@
 package io.holdfast.model.call;
 
+import io.holdfast.model.Caller;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -11,6 +12,8 @@ public sealed interface Sender {
   Sender NOBODY = new Nobody();
   Sender CLIENT = new Client();
   Outbox OWN_OUTBOX = new OwnOutbox();
+  /** The holder in the calls of a schedule. */
+  String SCHEDULED = "$schedule";
 
   /** A caller without a session. It can hold nothing, and repeats no call. */
   record Nobody() implements Sender {
@@ -54,6 +57,11 @@ public sealed interface Sender {
     } catch (NumberFormatException unknown) {
       return CLIENT; // whose session does not exist
     }
+  }
+
+  /** Whether the call was stored before it was made, perhaps for another version of its class. */
+  static boolean hasWaited(Caller caller) {
+    return SCHEDULED.equals(caller.holder()) || of(caller.session()) instanceof Outbox;
   }
 
   /** The outbox of the actors of one partition, as a target in that or another one sees it. */

@@ -120,7 +120,7 @@ public final class JointTurn extends JoinCall {
   /** The calls of a batch with these arguments. @throws BadArguments when they are malformed */
   @SuppressWarnings("unchecked") // what the declaration says
   public static List<BatchedCall> callsOf(Arguments arguments) {
-    return (List<BatchedCall>) MODEL.bind(arguments)[0];
+    return (List<BatchedCall>) MODEL.bind(MODEL.input(arguments))[0];
   }
 
   /** The arguments of a batch with these calls. */

@@ -3,12 +3,15 @@ package io.holdfast.object.reference;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.ClientId;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.object.session.UsingSessions;
 import io.holdfast.value.RefValue;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -32,6 +35,7 @@ final class Children {
     /** The interfaces as which it has been returned. */
     final CopyOnWriteArrayList<TypeModel> models = new CopyOnWriteArrayList<>();
     private final String client;
+    private final UsingSessions users = new UsingSessions();
     private long usedMs;
     private Set<RemoteListener> listeners = Set.of(); // that were passed to it; weak
 
@@ -52,8 +56,9 @@ final class Children {
     this.owner = owner;
   }
 
-  /** @param client for whose limit a new child counts; empty for nobody's */
-  synchronized RefValue export(Object instance, TypeModel model, String client) {
+  /** @param session gets the reference, and a new child counts for its limit; null for nobody */
+  synchronized RefValue export(Object instance, TypeModel model, String session) {
+    String client = ClientId.of(session);
     Child child = byInstance.get(instance);
     if (child == null) {
       requireRoom(client);
@@ -66,6 +71,7 @@ final class Children {
       ofClients.merge(client, 1, Integer::sum);
     }
     child.models.addIfAbsent(model);
+    child.users.add(session, owner.host().sessions());
     child.usedMs = owner.host().clock().nowMs();
     return child.reference;
   }
@@ -118,8 +124,20 @@ final class Children {
     }
   }
 
+  /** The child is not idle while this session lives. */
+  synchronized void calledBy(String id, String session) {
+    Child child = byId.get(id);
+    if (child != null) {
+      child.users.add(session, owner.host().sessions());
+    }
+  }
+
+  synchronized void endAll() {
+    List.copyOf(byId.keySet()).forEach(this::end);
+  }
+
   synchronized void endIdle(long sinceMs) {
-    byId.values().stream().filter(each -> each.usedMs < sinceMs)
+    byId.values().stream().filter(each -> each.usedMs < sinceMs && !each.users.anyLives(owner.host().sessions()))
         .filter(each -> each.listeners.stream().allMatch(listener -> listener.hasEnded())).toList()
         .forEach(each -> end(each.id));
   }

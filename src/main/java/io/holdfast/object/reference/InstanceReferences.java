@@ -233,6 +233,9 @@ public final class InstanceReferences {
     listeners.callBegins();
     String id = ReferenceNames.childCalledBy(call.operation());
     Object target = targetOf(call);
+    if (id != null) {
+      children.calledBy(id, call.caller().session());
+    }
     if (operation.plain().returnsReference() && !operation.plain().shape().mayBeItself()) {
       children.requireRoom(ClientId.of(call.caller().session()));
     }
@@ -326,7 +329,7 @@ public final class InstanceReferences {
   }
 
   /** Returns null if the object travels as a copy. */
-  RefValue export(Object local, JavaType type, String client) {
+  RefValue export(Object local, JavaType type, String session) {
     if (!model.children().include(type.getRawClass())) {
       return null;
     } else if (local == instance.get()) {
@@ -334,7 +337,7 @@ public final class InstanceReferences {
     } else if (rule == ChildRule.REFUSE) {
       throw new IllegalArgumentException(noChildren(type));
     }
-    return children.export(local, model.children().modelOf(type), client);
+    return children.export(local, model.children().modelOf(type), session);
   }
 
   /** Returns the instance or the child that the reference means; null if it means another object. */
@@ -384,6 +387,6 @@ public final class InstanceReferences {
     ended.stop();
     listeners.endAll(why != null ? why : new Unavailable("the instance of '" + owner.reference().name() + "' has "
         + "ended; poll again"), rule != ChildRule.SHARE && !(why instanceof ObjectGone));
-    children.endIdle(Long.MAX_VALUE);
+    children.endAll();
   }
 }

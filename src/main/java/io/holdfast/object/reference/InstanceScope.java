@@ -2,7 +2,6 @@ package io.holdfast.object.reference;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.Call;
-import io.holdfast.model.ClientId;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
@@ -63,6 +62,6 @@ final class InstanceScope extends ReferenceScope {
 
   @Override
   public RefValue exportChild(Object local, JavaType type) {
-    return isOfState ? null : of.export(local, type, call == null ? "" : ClientId.of(call.caller().session()));
+    return isOfState ? null : of.export(local, type, call == null ? null : call.caller().session());
   }
 }

@@ -136,7 +136,7 @@ public final class Canonical extends Walk {
   protected Value record(DictValue record, Fields fields, Place at) {
     List<String> all = new ArrayList<>(record.entries().size());
     record.entries().forEach((name, part) -> {
-      Field field = fields.findEver(name);
+      Field field = fields.findGiven(name);
       Value text = visit(part, typeOfPart(fields, name), at);
       if (field == null || !text.equals(ofAbsent(field))) {
         Value key = field == null ? name : field.name();

@@ -83,7 +83,8 @@ public enum Setting {
       "How many hosts begin a new cluster together. 0: one if join names no other host; else this host waits for an "
           + "existing cluster. A verticle with expect and without address opens only the listeners that are given."),
   CLUSTER_PARTITIONS("cluster.partitions", SettingKind.whole(1, PartitionLayout.MOST_PARTITIONS, "partitions"), 1,
-      "Into how many partitions a new cluster is divided. It has no effect on one that has objects or partitions."),
+      "Into how many partitions a new cluster is divided. Above 1, the start fails if the cluster has another "
+          + "number."),
   CLUSTER_REPLACE_AFTER("cluster.replaceAfterMs", SettingKind.whole(1_000, 31_536_000_000L, "ms"),
       HostOptions.DEFAULT_REPLACE_AFTER_MS,
       "With partitions: when a host has been away for this long, its copies are made again on other hosts."),
@@ -107,7 +108,8 @@ public enum Setting {
       "The longest lease a client may ask for: how long its session survives without a connection."),
   ANONYMOUS_IDLE("limits.anonymousIdleMs", SettingKind.whole(1_000, 31_536_000_000L, "ms"),
       HostOptions.DEFAULT_ANONYMOUS_IDLE_MS,
-      "An anonymous object that is not called for this long is dropped, unless the program that made it is connected."),
+      "An anonymous object that is not called for this long is dropped, unless a program that has made or called it "
+          + "still has its session."),
   PARKED_CALLS("limits.parkedCalls", SettingKind.whole(1, 10_000_000, "calls"), new ObjectLimits().getParkedCalls(),
       "The most calls that may wait in one object, for example for an item. Another fails with TooLarge."),
   QUEUED_CALLS("limits.queuedCalls", SettingKind.whole(1, 10_000_000, "calls"), new ObjectLimits().getQueuedCalls(),

@@ -52,7 +52,7 @@ public final class Settings {
     return settings;
   }
 
-  /** The settings in a verticle's config and arguments, without those that only a process of its own can apply. */
+  /** The settings in a verticle's config and arguments. One that only a process can apply is a problem. */
   public static Settings ofVerticle(JsonObject config, List<VoterForm.Argument> arguments, Embedding embedding) {
     Settings settings = new Settings();
     settings.embedding = embedding;
@@ -60,8 +60,8 @@ public final class Settings {
     for (Setting setting : List.of(Setting.EVENT_LOOPS, Setting.LOG_LEVELS, Setting.LOG_FORMAT, Setting.CLUSTER_CONFIG,
         Setting.CLUSTER_EVENT_BUS_PORT)) {
       if (!Objects.equals(settings.value(setting), setting.absent())) {
-        settings.warn(settings.source(setting) + " has no effect in a HostVerticle; set it where your application "
-            + "configures Vert.x and its log");
+        settings.problem(new UsageException(settings.source(setting) + ": a HostVerticle cannot apply this; remove it, "
+            + "and set it where your application configures Vert.x and its log"));
         settings.forget(setting);
       }
     }

@@ -36,6 +36,7 @@ final class QueueDeadLetters {
   void bury(long arrival, String session, QueueFact death) {
     QueueFact.DeadJob job = new QueueFact.DeadJob(state.deaths() + 1, arrival,
         Optional.ofNullable(state.groups.of(arrival)), state.errorOf(arrival));
+    queue.replaceFormerDefaults(); // the end of a session may come before any call
     long dropped = state.dropped();
     queue.make(death);
     queue.make(job);

@@ -43,6 +43,9 @@ import org.jetbrains.annotations.ApiStatus;
 public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue<Value>, PagedObject, OwnNumbers,
     Mergeable {
   private static final int MOST_DEAD_LETTERS = 1_000_000;
+  private static final String LIMIT = "max_dead_letters";
+  /** Up to version 0.6, a queue has stored this limit although nobody had asked for one. */
+  private static final int FORMER_DEFAULT = 1_000;
 
   int maxsize;
   int maxDeliveries;
@@ -383,6 +386,26 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   }
 
   // ---------------------------------------------------------------- options
+
+  /** A change shows that the limit is not merely the former default. */
+  @Override
+  protected void begun() {
+    if (isNew() && hasFormerDefault()) {
+      changeOption(LIMIT, Value.of(FORMER_DEFAULT + 1));
+      changeOption(LIMIT, Value.of(FORMER_DEFAULT));
+    }
+  }
+
+  @Override
+  protected void replaceFormerDefaults() {
+    if (hasFormerDefault()) {
+      changeOption(LIMIT, Value.of(0));
+    }
+  }
+
+  private boolean hasFormerDefault() {
+    return state.mostDeadLetters == FORMER_DEFAULT && hasAlwaysHad(LIMIT, Value.of(FORMER_DEFAULT));
+  }
 
   @Override
   protected void prepareOptionsOf(SharedObject<?> changed) {

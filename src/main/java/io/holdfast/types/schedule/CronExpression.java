@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** The times of day and the dates that an expression of crontab, node-cron or Quartz means. It knows no time zones. */
 final class CronExpression {
   private static final int LONGEST = 1_000;
+  private static final Pattern NUMBERED_WEEKDAY = Pattern.compile("(^|[,+-])\\d|(^|,)\\*?/(?!1$)");
   private static final Map<String, String> NICKNAMES = Map.of("@YEARLY", "0 0 1 1 *", "@ANNUALLY", "0 0 1 1 *",
       "@MONTHLY", "0 0 1 * *", "@WEEKLY", "0 0 * * 0", "@DAILY", "0 0 * * *", "@MIDNIGHT", "0 0 * * *",
       "@HOURLY", "0 * * * *");
@@ -31,6 +33,7 @@ final class CronExpression {
   private final BitSet years;
   private final boolean isOfAnyHour;
   private final boolean hasSixFields;
+  private final boolean isInDoubt;
 
   /**
    * Reads an expression, or several in one: {@code 0 7 * * * || 30 8 * * *}, or the same as {@code 0|30 7|8 * * *}.
@@ -64,6 +67,7 @@ final class CronExpression {
       // Quartz, where Sunday is 1, needs a ? for the day of the month if it is given days of the week
       boolean isQuartz = fields.size() == 7 || fields.size() == 6 && fields.get(3).equals("?");
       hasSixFields = fields.size() == 6;
+      isInDoubt = isQuartz && hasSixFields && NUMBERED_WEEKDAY.matcher(fields.get(5)).find();
       if (fields.size() == 5) {
         fields.add(0, "0");
       }
@@ -83,6 +87,11 @@ final class CronExpression {
   /** Whether the hour begins with {@code *}, so that it means an interval rather than a time of day. */
   boolean isOfAnyHour() {
     return isOfAnyHour;
+  }
+
+  /** Whether both Spring and Quartz take it, and mean other days: Spring's 1 is Monday, and that of Quartz Sunday. */
+  boolean isInDoubt() {
+    return isInDoubt;
   }
 
   /** Whether it names both kinds of days in the form of node-cron and Spring, where a date must be in both. */

@@ -1,5 +1,6 @@
 package io.holdfast.types.schedule;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.ObjectCall;
@@ -75,6 +76,10 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
   public Future<Boolean> cron(String name, String expression, ObjectCall call, String zone, Missed missed,
       Optional<Long> timeLimitMs) {
     ScheduleTimes times = new ScheduleTimes(expression, zone);
+    if (times.isInDoubt() && !hasExpression(name, expression)) {
+      throw new BadArguments("'" + HoldfastException.shortened(expression) + "' has two meanings: after a ?, the day "
+          + "of the week 1 is Monday in Spring, and Sunday in Quartz. Write names, as in 0 0 7 ? * MON-FRI");
+    }
     boolean bothDays = times.asksForBothDays() && getsBothDays(name, expression, zone);
     long firstMs = (bothDays ? new ScheduleTimes(expression, zone, true) : times).after(wallMs());
     if (firstMs == ScheduleFact.NEVER) {
@@ -95,11 +100,15 @@ public final class ScheduleObject extends ScheduleRunner implements SharedSchedu
    * expression can only mean either.
    */
   private boolean getsBothDays(String name, String expression, String zone) {
-    Job before = state.jobs.get(name);
-    if (before != null && before.plan().cron().equals(Optional.of(expression))) {
+    if (hasExpression(name, expression)) {
       return state.bothDays.contains(name);
     }
     return new ScheduleTimes(expression, zone, true).after(wallMs()) != ScheduleFact.NEVER;
+  }
+
+  private boolean hasExpression(String name, String expression) {
+    Job job = state.jobs.get(name);
+    return job != null && job.plan().cron().equals(Optional.of(expression));
   }
 
   private static Terms terms(String name, Optional<Long> timeLimitMs, Optional<Long> delayMs) {

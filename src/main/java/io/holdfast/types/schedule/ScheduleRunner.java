@@ -8,6 +8,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.types.SharedSchedule;
@@ -27,6 +28,7 @@ import io.vertx.core.AsyncResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +43,8 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   private static final long LONGEST_SLEEP_MS = 45_000;
   /** A run that is later has been missed. */
   private static final long LATE_MS = 60_000;
+  /** A hold that a schedule has stored belongs to the holder without a name, so these calls keep it. */
+  private static final Pattern OF_LOCKS = Pattern.compile("(acquire|release|lease)(_read|_write)?|renew|downgrade");
   /** If the clock goes back by less, no job at a time of day runs twice. The cron of Unix has the same limit. */
   private static final long CORRECTION_MS = 3 * 3_600_000;
   private static final long RETRY_MS = 100;
@@ -269,9 +273,10 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   private void send(Running call, long deadlineMs, long retryUntilMs) {
     long[] open = state.running.headMap(call.number()).keySet().stream().mapToLong(number -> number).toArray();
     String operation = call.call().op();
+    String holder = OF_LOCKS.matcher(operation).matches() ? "" : Sender.SCHEDULED;
     call(new CallData(CallTarget.of(call.call().object()), operation,
         CommonNames.inDoubt(operation, CommonNames.forClass(operation, Arguments.of(call.call().args()))),
-        new Caller(state.session(), "", call.number(), call.number(), open), deadlineMs, null, null), answer -> {
+        new Caller(state.session(), holder, call.number(), call.number(), open), deadlineMs, null, null), answer -> {
           if (!state.running.containsKey(call.number())) {
             return;
           }

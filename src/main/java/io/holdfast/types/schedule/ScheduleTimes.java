@@ -40,6 +40,11 @@ final class ScheduleTimes {
     runsOn = expressions.get(0).isOfAnyHour();
   }
 
+  /** See {@link CronExpression#isInDoubt}. */
+  boolean isInDoubt() {
+    return expressions.stream().anyMatch(CronExpression::isInDoubt);
+  }
+
   /** See {@link CronExpression#asksForBothDays}. */
   boolean asksForBothDays() {
     return expressions.stream().anyMatch(CronExpression::asksForBothDays);

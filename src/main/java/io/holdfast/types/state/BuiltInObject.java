@@ -83,9 +83,14 @@ public abstract class BuiltInObject<F> extends SharedObject<F> {
   /** Called before every call, too: the timer may be late. */
   @Override
   public final void catchUp() {
+    replaceFormerDefaults();
     for (TimedState each : lifetimes) {
       each.endOverdue();
     }
+  }
+
+  /** Replaces the options that an earlier version has stored as its defaults. Runs before every call and timer. */
+  protected void replaceFormerDefaults() {
   }
 
   @Override

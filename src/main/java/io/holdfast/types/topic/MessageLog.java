@@ -25,7 +25,7 @@ final class MessageLog {
   }
 
   /** Roughly how many bytes a message takes when it is written. */
-  private static long weightOf(Value message) {
+  static long weightOf(Value message) {
     return Weight.of(List.of(message), Long.MAX_VALUE);
   }
 

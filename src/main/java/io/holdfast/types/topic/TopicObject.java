@@ -2,6 +2,7 @@ package io.holdfast.types.topic;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.Gap;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Default;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A topic. The published messages and the options determine which messages it keeps, so dropping the oldest needs no
- * fact.
+ * A topic. The published messages, the subscriptions and the options determine which messages it keeps, so dropping the
+ * oldest needs no fact.
  */
 @ApiStatus.Internal
 public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> implements SharedTopic<Value>, OwnNumbers {
@@ -53,6 +54,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
 
   private static final int LONGEST_HISTORY = 1_000_000;
   private static final long LARGEST_HISTORY = 1L << 30;
+  /** No subscription has this name. {@link #dropUnread} is stored as one, so that every host of the log can read it. */
+  private static final String DROPPING = "";
 
   private int history;
   private long historyBytes;
@@ -60,6 +63,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   private final MessageLog log = new MessageLog(undos);
   private final MessageNumbers numbers = new MessageNumbers();
   private boolean hasBegun;
+  private boolean dropsUnread;
   private Map<String, Long> subscriptions = new LinkedHashMap<>(2);
   private final WaitLine readers = openWhile(() -> false); // each reader has a condition of its own
 
@@ -82,6 +86,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   @Override
   public Future<Long> publish(Value message) {
     requireSmall(message);
+    requireRoom(List.of(message));
     commit(new Published(message));
     return Future.succeededFuture(nextNumber() - 1);
   }
@@ -93,6 +98,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
       throw new BadArguments("'messages' must have at least one message");
     }
     messages.forEach(this::requireSmall);
+    requireRoom(messages);
     messages.forEach(message -> commit(new Published(message)));
     return Future.succeededFuture(nextNumber() - 1);
   }
@@ -102,6 +108,47 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
       throw new TooLarge("the message is larger than " + historyBytes + " bytes, the topic's history_bytes; send it "
           + "in parts, or create a topic with a larger history_bytes");
     }
+  }
+
+  private void requireRoom(List<Value> messages) {
+    if (keepsUnread()
+        && wouldDropUnread(messages.size(), messages.stream().mapToLong(MessageLog::weightOf).sum(), historyBytes)) {
+      throw new Full(tooFarBehind() + ", and keeps at most " + historyBytes + " bytes or " + LONGEST_HISTORY
+          + " messages. Publish again when it has acknowledged more; or unsubscribe it, raise history_bytes, or call "
+          + "drop_unread");
+    }
+  }
+
+  private String tooFarBehind() {
+    return "the topic would have to drop messages that the subscription '" + slowest().getKey() + "' has not read";
+  }
+
+  private boolean keepsUnread() {
+    return !dropsUnread && !subscriptions.isEmpty();
+  }
+
+  /** Whether these further messages fit only at the cost of one that is unread. */
+  private boolean wouldDropUnread(int count, long bytes, long mostBytes) {
+    long weight = log.weight() + bytes;
+    for (long at = log.oldest(); weight > mostBytes || log.next() - at + count > LONGEST_HISTORY; at++) {
+      if (at == log.next() || isHeld(at)) {
+        return true;
+      }
+      weight -= MessageLog.weightOf(log.get(at));
+    }
+    return false;
+  }
+
+  private boolean isHeld(long position) {
+    return keepsUnread() && numbers.at(position) >= slowest().getValue();
+  }
+
+  @Override
+  public Future<Void> dropUnread(boolean drops) {
+    if (drops != dropsUnread) {
+      commit(drops ? new Moved(DROPPING, Long.MAX_VALUE) : new Unsubscribed(DROPPING));
+    }
+    return Future.succeededFuture();
   }
 
   // ---------------------------------------------------------------- read
@@ -239,7 +286,11 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     undos.add(() -> latestRead = null);
     if (fact instanceof Published published) {
       log.add(published.message());
-      trim();
+    } else if (fact instanceof Moved on && on.name().equals(DROPPING)
+        || fact instanceof Unsubscribed off && off.name().equals(DROPPING)) {
+      boolean before = dropsUnread;
+      undos.add(() -> dropsUnread = before);
+      dropsUnread = fact instanceof Moved;
     } else if (fact instanceof Moved moved) {
       moves(moved.name(), moved.next());
       undos.put(subscriptions, moved.name(), moved.next());
@@ -257,11 +308,21 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
       }
       hasBegun = true;
     }
+    trim();
   }
 
   @Override
   public Object factToSkipTo(long floor) {
     return new Began(Math.max(floor + 1, nextNumber()));
+  }
+
+  @Override
+  protected void prepareOptionsOf(SharedObject<?> changed) {
+    long most = ((TopicObject) changed).historyBytes;
+    if (keepsUnread() && most < historyBytes && wouldDropUnread(0, 0, most)) {
+      throw new BadArguments("with history_bytes=" + most + ", " + tooFarBehind() + "; let it read them first, or "
+          + "unsubscribe it");
+    }
   }
 
   @Override
@@ -275,7 +336,8 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   /** To drop old messages is what a topic is for. Only those that a subscription has not read are a loss. */
   private void trim() {
     long oldest = log.oldest();
-    while (log.size() > history || log.weight() > historyBytes && log.size() > 1) {
+    while (log.size() > history && !isHeld(log.oldest()) || log.size() > LONGEST_HISTORY
+        || log.weight() > historyBytes && log.size() > 1) {
       log.dropOldest();
     }
     long unread = log.oldest() == oldest || subscriptions.isEmpty() ? 0
@@ -314,7 +376,10 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
       }
     });
     Stream<TopicFact> positions = subscriptions.entrySet().stream().map(one -> new Moved(one.getKey(), one.getValue()));
-    return Stream.of(first, messages, positions).flatMap(part -> part);
+    Stream<TopicFact> dropping = dropsUnread ? Stream.of(new Moved(DROPPING, Long.MAX_VALUE)) : Stream.empty();
+    // A replay keeps more than the history only for the subscriptions that it knows.
+    return (log.size() > history ? Stream.of(first, positions, messages)
+        : Stream.of(first, messages, positions, dropping)).flatMap(part -> part);
   }
 
   @Override
@@ -329,6 +394,9 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     details.accept("oldest", Value.of(oldestNumber()));
     details.accept("next", Value.of(nextNumber()));
     details.accept("subscriptions", Value.of(subscriptions.size()));
+    if (dropsUnread) {
+      details.accept("drops_unread", Value.of(true));
+    }
     details.accept("history", Value.of(history));
     details.accept("history_bytes", Value.of(historyBytes));
   }

@@ -234,20 +234,19 @@ class ChildrenTest extends WithHost {
   }
 
   @Test
-  void anIdleChildEndsUnlessItHasAListener() throws RemoteException {
+  void anIdleChildEndsOnlyAfterItsClients() throws RemoteException {
     Vertx own = Vertx.vertx();
     try {
       await(await(Host.start(own, new HostOptions().setAnonymousIdleMs(1_000))).deployPlain("bank", new Branch()));
       SharedObjects client = await(SharedObjects.connect(own));
       Bank its = client.blocking().remote(Bank.class, "bank");
-      Heard heard = new Heard();
-      Account watched = its.open("ann");
-      watched.watch(heard::add);
-      Account idle = its.open("bob");
+      Account kept = its.open("ann");
+      SharedObjects leaves = await(SharedObjects.connect(own));
+      leaves.blocking().<Bank>remote(Bank.class, "bank").open("bob");
+      await(leaves.close());
       until("one is left", () -> await(client.describe("bank")).get("children").equals(Value.of(1)));
-      assertThatThrownBy(idle::getBalance).hasCauseInstanceOf(ObjectGone.class);
-      watched.deposit(2);
-      heard.expect(2L);
+      kept.deposit(2);
+      assertThat(kept.getBalance()).isEqualTo(2);
     } finally {
       await(own.close());
     }

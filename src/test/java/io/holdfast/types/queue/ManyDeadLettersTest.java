@@ -102,7 +102,8 @@ class ManyDeadLettersTest {
 
   @Test
   void aTimerDropsTheOldestOfALimitedQueueWithoutReadingThem() {
-    begin(QUEUE, WINDOW, "max_deliveries", 1, "max_dead_letters", 1_000);
+    begin(QUEUE, WINDOW, "max_deliveries", 1);
+    call("change_options", Map.of("max_dead_letters", 1_000)).result();
     fail(jobs(0, 1_000));
     assertThat(itemsOnDisk()).isPositive();
     call("put_many", jobs(1_000, JOBS)).result();

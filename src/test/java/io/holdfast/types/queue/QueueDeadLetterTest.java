@@ -12,6 +12,7 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -245,5 +246,17 @@ class QueueDeadLetterTest extends WithQueue {
       assertThatThrownBy(() -> ObjectKit.of(QueueObject.class, options)).isInstanceOf(BadArguments.class)
           .hasMessageContaining((String) options[0]);
     }
+  }
+
+  @Test
+  void aQueueThatHasTheFormerDefaultKeepsAllDeadLetters() {
+    kit = ObjectKit.of(QueueObject.class, "max_deliveries", 1, "max_dead_letters", 1_000);
+    call("change_options", DictValue.of("maxsize", 2_000));
+    call("put_many", Collections.nCopies(1_001, "job"));
+    kit.call("s", "h", "lease_many", 1_001, 10).result();
+    kit.passTime(10);
+    assertThat(kit.losses()).isEmpty();
+    kit = kit.restarted();
+    assertThat(call("dead_letter_count")).isEqualTo(Value.of(1_001));
   }
 }

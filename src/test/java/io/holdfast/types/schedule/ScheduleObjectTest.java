@@ -10,7 +10,9 @@ import io.holdfast.kit.KitCall;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedSchedule;
+import io.holdfast.types.SharedSchedule.Missed;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -22,6 +24,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -324,5 +327,22 @@ class ScheduleObjectTest extends WithSchedule {
     }
     assertThat(((ListValue) call("jobs", "a", 1)).items()).singleElement()
         .satisfies(job -> assertThat(job.toString()).contains("'name': 'b'", "'when': '0 0 * * * in UTC'"));
+  }
+
+  @Test
+  void aWeekdayThatSpringAndQuartzCountDifferentlyIsRefused() {
+    for (String days : List.of("1", "2-6", "MON,3", "6L", "2#1", "*/2", "MON || 0 0 8 ? * 2")) {
+      assertThat(failure("cron", "job", "0 0 7 ? * " + days, PUT)).as(days).hasMessageContainingAll("Spring", "MON");
+    }
+    for (String days : List.of("MON", "FRI#3", "MON-FRI/2", "*", "2 *")) {
+      assertThat(call("cron", days, "0 0 7 ? * " + days, PUT)).isEqualTo(Value.of(true));
+    }
+  }
+
+  @Test
+  void aStoredJobWithSuchAWeekdayKeepsItsDays() {
+    kit = kit.restartedFrom(List.of(new ScheduleFact.Planned("job", ObjectCall.of("jobs", "put", "report"),
+        Optional.empty(), Optional.of("0 0 7 ? * 1"), Optional.of("UTC"), Missed.ONCE, kit.clock().wallMs() + DAY)), 0);
+    assertThat(call("cron", "job", "0 0 7 ? * 1", PUT)).isEqualTo(Value.of(false));
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.Gap;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
@@ -34,7 +35,53 @@ class TopicObjectTest extends KitPerTest {
   }
 
   @Test
+  void whatASubscriptionHasNotReadIsKeptBeyondTheHistory() {
+    call("subscribe", "slow");
+    call("subscribe", "fast");
+    publish(1, 2, 3, 4, 5, 6);
+    call("acknowledge", "fast", 6);
+    call("change_options", DictValue.of("history", 2));
+    kit.verify();
+    kit = kit.restarted();
+    assertThat(call("next", "slow")).isEqualTo(messages(1, 1, 2, 3, 4, 5, 6));
+    call("acknowledge", "slow", 2);
+    assertThat(call("range")).isEqualTo(DictValue.of("oldest", 3, "next", 7));
+    call("unsubscribe", "slow");
+    assertThat(call("range")).isEqualTo(DictValue.of("oldest", 5, "next", 7));
+    assertThat(kit.losses()).isEmpty();
+  }
+
+  @Test
+  void thePublisherHearsFullWhenUnreadMessagesLeaveNoRoom() {
+    kit = ObjectKit.of(TopicObject.class, "history_bytes", 100);
+    String large = "x".repeat(40);
+    publish(large);
+    call("subscribe", "slow");
+    publish(large, large);
+    assertThat(failure("publish", large)).isInstanceOf(Full.class).hasMessageContainingAll("'slow'", "drop_unread");
+    assertThat(failure("change_options", DictValue.of("history_bytes", 90))).hasMessageContaining("'slow'");
+    call("acknowledge", "slow", 2);
+    assertThat(failure("publish_many", List.of(large, large))).isInstanceOf(Full.class);
+    publish(large);
+    assertThat(call("next", "slow")).isEqualTo(messages(3, large, large));
+  }
+
+  @Test
+  void droppingLastsUntilItIsTurnedOffAndIsNoSubscription() {
+    call("subscribe", "slow");
+    call("drop_unread", true);
+    kit.verify();
+    kit = kit.restarted();
+    publish(1, 2, 3, 4);
+    assertThat(call("subscriptions")).isEqualTo(DictValue.of("slow", 1));
+    call("drop_unread", false);
+    publish(5);
+    assertThat(call("range")).isEqualTo(DictValue.of("oldest", 2, "next", 6));
+  }
+
+  @Test
   void onlyMessagesThatASubscriptionHasNotReadAreReportedAsDropped() {
+    call("drop_unread", true);
     publish(1, 2, 3, 4);
     call("subscribe", "fast");
     call("subscribe", "slow");
@@ -53,6 +100,7 @@ class TopicObjectTest extends KitPerTest {
 
   @Test
   void whatAFailedBatchWouldHaveDroppedIsNotReported() {
+    call("drop_unread", true);
     call("subscribe", "slow");
     publish(1, 2, 3);
     DictValue publish = DictValue.of("op", "publish", "args", List.of(4));
@@ -64,6 +112,7 @@ class TopicObjectTest extends KitPerTest {
 
   @Test
   void historyChangesInPlaceAndStaysSoAfterARestart() {
+    call("drop_unread", true);
     call("subscribe", "slow");
     publish(1, 2, 3);
     call("change_options", DictValue.of("history", 1));
@@ -212,6 +261,7 @@ class TopicObjectTest extends KitPerTest {
 
   @Test
   void aSubscriptionThatWasLeftBehindMeetsAGapAndCanGoOn() {
+    call("drop_unread", true);
     call("subscribe", "slow");
     publish(1, 2, 3, 4, 5);
     assertThat(failure("next", "slow")).isInstanceOf(Gap.class)

@@ -1,6 +1,5 @@
 package io.holdfast.model.binding.schemas;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.Names;
@@ -23,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Adds the operations of a class to the schema of its values. */
 @ApiStatus.Internal
-public final class CallSchemas extends JavaSchemas {
+public class CallSchemas extends JavaSchemas {
 
   public Fields parametersOf(OperationModel operation) {
     return TypeParser.parse(document(parameters(operation))).fields();
@@ -82,7 +81,6 @@ public final class CallSchemas extends JavaSchemas {
     return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
         each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of(), Map.of(),
-        each.isAnnotationPresent(JsonProperty.class) && each.getAnnotation(JsonProperty.class).required())).toList(),
-        List.of(), false, false, false);
+        false)).toList(), List.of(), false, false, false);
   }
 }

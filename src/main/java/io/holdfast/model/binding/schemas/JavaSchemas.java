@@ -245,7 +245,9 @@ public class JavaSchemas {
             + "annotations decide its whole form; use @JsonAlias and its constructor");
       }
       return known;
-    } else if (data != null && data.needsJson()) {
+    }
+    fields = adapted(type, fields);
+    if (data != null && data.needsJson()) {
       return with(object(fields, Map.of(), raw.getName()), "additionalProperties", true);
     } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
       fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
@@ -253,6 +255,11 @@ public class JavaSchemas {
     return object(fields, !hasTag ? Map.of() : Map.of(SealedConversion.TYPE,
         with(DictValue.of("const", SealedConversion.tagOf(raw)), "x-formerly",
             formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
+  }
+
+  /** The fields of a class as this document describes them. */
+  StoredFields adapted(JavaType type, StoredFields fields) {
+    return fields;
   }
 
   /** Returns the class of its {@code @JsonValue}, or null. */
@@ -284,7 +291,8 @@ public class JavaSchemas {
     List<Value> members = new ArrayList<>();
     for (StoredFields.Subtype each : StoredFields.subtypesOf(type)) {
       DictValue id = DictValue.of("const", each.id());
-      DictValue record = object(each.fields(), each.property() == null ? Map.of() : Map.of(each.property(), id), "");
+      DictValue record = object(adapted(each.type(), each.fields()),
+          each.property() == null ? Map.of() : Map.of(each.property(), id), "");
       members.add(each.inclusion() == JsonTypeInfo.As.WRAPPER_ARRAY
           ? DictValue.of("type", "array", "prefixItems", Value.list(id, record))
           : each.inclusion() == JsonTypeInfo.As.WRAPPER_OBJECT
@@ -319,7 +327,7 @@ public class JavaSchemas {
     Set<Value> used = fields.all().stream().map(StoredFields.StoredField::name).collect(Collectors.toSet());
     for (StoredFields.StoredField field : fields.all()) {
       Value absent = fields.isBean() || unchecked > 0 && field.absent() == null ? null : defaultOf(field, owner);
-      boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0 && absent == null;
+      boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0 && absent == null && !field.isDemanded();
       List<Value> former = formerNames(field.formerly(), Names::snakeCase, used, owner);
       if (field.formerly() != null && fields.isOfJackson()) {
         Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);
@@ -330,7 +338,7 @@ public class JavaSchemas {
       }
       properties.putIfAbsent(field.name(),
           with(with(property, "x-omitted", mayBeOmitted), "x-other-names", field.otherNames()));
-      if (absent == null ? !mayBeOmitted && !fields.isBean() : field.isDemanded() && ImpliedDefaults.isOne(absent)) {
+      if (absent == null ? field.isDemanded() || !mayBeOmitted && !fields.isBean() : ImpliedDefaults.isOne(absent)) {
         required.add(field.name());
       }
     }

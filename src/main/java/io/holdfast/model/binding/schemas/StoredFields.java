@@ -60,7 +60,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
    * Either mark may be null. The type is {@code Object} if annotations give the field a form of its own.
    *
    * @param keywords what its annotations add to its schema
-   * @param isDemanded whether it is marked {@code @JsonProperty(required = true)}
+   * @param isDemanded whether a call must have it, although its class would make up a value
    */
   record StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
       boolean isParameter, List<Value> otherNames, Map<String, Object> keywords, boolean isDemanded) {
@@ -70,7 +70,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
   }
 
   /** A class below {@code @JsonTypeInfo}. The property that has its id is null if the id is elsewhere. */
-  record Subtype(String id, JsonTypeInfo.As inclusion, Value property, StoredFields fields) {
+  record Subtype(JavaType type, String id, JsonTypeInfo.As inclusion, Value property, StoredFields fields) {
   }
 
   /** Those that Jackson knows of. */
@@ -91,7 +91,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
   }
 
   private static Subtype subtype(JavaType type, TypeSerializer ids) {
-    return new Subtype(ids.getTypeIdResolver() == null ? ""
+    return new Subtype(type, ids.getTypeIdResolver() == null ? ""
         : Objects.requireNonNull(ids.getTypeIdResolver().idFromValueAndType(null, type.getRawClass())),
         ids.getTypeInclusion(), ids.getPropertyName() == null ? null : Value.of(ids.getPropertyName()),
         properties(type, BeanConversion.MAPPER, Map.of()));
@@ -160,7 +160,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
   }
 
   /** A bean keeps what its constructor has set. Returns null if it cannot be made. */
-  private static Value omitted(AnnotatedMember member, BeanDescription owner) {
+  static Value omitted(AnnotatedMember member, BeanDescription owner) {
     try {
       if (owner.isRecordType()) {
         return JavaValues.toValue(ClassUtil.defaultValue(member.getRawType()));
@@ -208,7 +208,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
               : TypeFactory.unknownType(), component == null ? null : component.absent,
           component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false,
           names.equals(List.of(Value.of(property.getName()))) ? List.of() : names,
-          keywords(member, written, !stored.contains(property.getInternalName())), property.isRequired()));
+          keywords(member, written, !stored.contains(property.getInternalName())), false));
     }
     Set<Value> others = new TreeSet<>(Ordering.NATURAL);
     others.addAll(components.keySet());

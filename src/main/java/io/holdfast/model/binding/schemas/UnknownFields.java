@@ -86,7 +86,7 @@ public final class UnknownFields {
           part);
     });
     stored.entries().forEach((name, part) -> {
-      boolean isKnown = seen.containsKey(name) || type instanceof Type.Mapping || type.fields().findEver(name) != null
+      boolean isKnown = seen.containsKey(name) || type instanceof Type.Mapping || type.fields().findGiven(name) != null
           || type.fields().owner().otherNames().contains(name);
       if (!isKnown && entries.putIfAbsent(name, part) == null) {
         needsTrial |= type.part(name) != null;
