@@ -3,6 +3,7 @@ package io.holdfast.http;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.call.ActorNames;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -90,7 +91,10 @@ final class ObjectPaths {
     if (inQuery.size() > 1 || !inPath.equals(KEY_IS_IN_QUERY)) {
       throw new BadArguments("this address has more than one key; with ?key=, write - for the key in the path");
     }
-    request.queryParams().remove(KEY); // It is no argument of the call.
+    request.queryParams().clear(); // The key is no argument of the call, nor is what follows a semicolon in it.
+    Stream.of(request.request().query().split("&")).filter(parameter -> !inQuery.contains(parameter))
+        .forEach(parameter -> new QueryStringDecoder(parameter, false).parameters()
+            .forEach((name, values) -> request.queryParams().add(name, values)));
     return decoded(inQuery.get(0).replaceFirst(KEY + "=?", "").replace('+', ' '));
   }
 

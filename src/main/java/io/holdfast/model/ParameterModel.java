@@ -43,8 +43,10 @@ public final class ParameterModel {
   /** The alias is the name that the parameter has in a framework's proxy, which callers may use; null for none. */
   ParameterModel(Parameter parameter, Conversion conversion, TypeBindings variables, String alias) {
     this.alias = alias;
-    inJava = parameter.getName();
-    name = Names.snakeCase(inJava);
+    name = Names.snakeCase(parameter.getName());
+    // The host looks some arguments of its own operations up by their names.
+    inJava = OperationModel.isOfHoldfast(parameter.getDeclaringExecutable().getDeclaringClass()) ? name
+        : parameter.getName();
     type = parameter.getParameterizedType();
     resolved = TypeFactory.defaultInstance().resolveMemberType(type, variables);
     this.conversion = conversion;

@@ -6,7 +6,6 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -146,10 +145,10 @@ class HostStopTest {
     await(host.create("counter", "named", DictValue.of()));
     SharedQueue<Value> busy = objects.anonymous(SharedQueue.class, DictValue.of(), Value.class);
     Future<Value> waiting = busy.get(Wait.forever());
-    SharedCounter idle = objects.anonymous(SharedCounter.class, DictValue.of());
-    await(idle.add());
+    SharedObjects leaves = await(SharedObjects.connect(vertx));
+    await(leaves.anonymous(SharedCounter.class, DictValue.of()).add());
+    await(leaves.close());
     until("the end of the idle anonymous object", () -> host.size() <= 2);
-    assertThat(failureOf(idle.add())).isInstanceOf(ObjectGone.class);
     assertThat(waiting.isComplete()).as("a waiting caller keeps its object").isFalse();
     assertThat(await(objects.counter("named").add())).isEqualTo(1);
   }

@@ -63,7 +63,7 @@ public final class CallVersions {
 
   private Fields input() {
     if (input == null) {
-      input = new InputSchemas(false).parametersOf(operation);
+      input = CallSchemas.parametersOf(operation, new InputSchemas(false));
     }
     return input;
   }

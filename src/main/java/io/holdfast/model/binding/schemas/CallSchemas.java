@@ -22,10 +22,15 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Adds the operations of a class to the schema of its values. */
 @ApiStatus.Internal
-public class CallSchemas extends JavaSchemas {
+public final class CallSchemas extends JavaSchemas {
 
   public Fields parametersOf(OperationModel operation) {
-    return TypeParser.parse(document(parameters(operation))).fields();
+    return parametersOf(operation, this);
+  }
+
+  /** The same, as those schemas describe them. */
+  public static Fields parametersOf(OperationModel operation, JavaSchemas schemas) {
+    return TypeParser.parse(schemas.document(parameters(operation, schemas))).fields();
   }
 
   /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
@@ -73,7 +78,11 @@ public class CallSchemas extends JavaSchemas {
   }
 
   private DictValue parameters(OperationModel operation) {
-    return object(fieldsOf(operation), Map.of(),
+    return parameters(operation, this);
+  }
+
+  private static DictValue parameters(OperationModel operation, JavaSchemas schemas) {
+    return schemas.object(fieldsOf(operation), Map.of(),
         operation.method().getDeclaringClass().getName() + "." + operation.method().getName());
   }
 

@@ -35,7 +35,7 @@ import org.jetbrains.annotations.ApiStatus;
  * and no class gets a number or a collection for which it has declared no default. These schemas are never stored.
  */
 @ApiStatus.Internal
-public final class InputSchemas extends CallSchemas {
+public final class InputSchemas extends JavaSchemas {
   /** With these on a property, its value may have fewer or other fields than its class. */
   private static final Set<String> RESHAPING = Set.of("JsonIgnoreProperties", "JsonIncludeProperties", "JsonFilter",
       "JsonSerializeAs", "JsonDeserializeAs", "JsonDeserialize", "JsonIdentityInfo");
