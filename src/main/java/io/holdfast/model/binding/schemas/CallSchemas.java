@@ -1,6 +1,5 @@
 package io.holdfast.model.binding.schemas;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.Names;
@@ -26,7 +25,12 @@ import org.jetbrains.annotations.ApiStatus;
 public final class CallSchemas extends JavaSchemas {
 
   public Fields parametersOf(OperationModel operation) {
-    return TypeParser.parse(document(parameters(operation))).fields();
+    return parametersOf(operation, this);
+  }
+
+  /** The same, as those schemas describe them. */
+  public static Fields parametersOf(OperationModel operation, JavaSchemas schemas) {
+    return TypeParser.parse(schemas.document(parameters(operation, schemas))).fields();
   }
 
   /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
@@ -74,7 +78,11 @@ public final class CallSchemas extends JavaSchemas {
   }
 
   private DictValue parameters(OperationModel operation) {
-    return object(fieldsOf(operation), Map.of(),
+    return parameters(operation, this);
+  }
+
+  private static DictValue parameters(OperationModel operation, JavaSchemas schemas) {
+    return schemas.object(fieldsOf(operation), Map.of(),
         operation.method().getDeclaringClass().getName() + "." + operation.method().getName());
   }
 
@@ -82,7 +90,6 @@ public final class CallSchemas extends JavaSchemas {
     return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
         each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of(), Map.of(),
-        each.isAnnotationPresent(JsonProperty.class) && each.getAnnotation(JsonProperty.class).required())).toList(),
-        List.of(), false, false, false);
+        false)).toList(), List.of(), false, false, false);
   }
 }
