@@ -14,7 +14,7 @@ const sources = new WeakMap();
 
 /**
  * A value that JavaScript has no type for, such as a UUID or an instance of a Python class. It is written back as it
- * came. It has no toJSON(), because programs may read `json` in the output of JSON.stringify().
+ * came.
  */
 class Opaque {
   /** @param {object} json with its tag */
@@ -26,6 +26,11 @@ class Opaque {
   /** @returns {string} the text of a literal, or else the JSON, so that different values never share a string */
   toString() {
     return literalText(this) ?? JSON.stringify(this.json);
+  }
+
+  /** @returns {string | object} the text of a literal, as in plain JSON over HTTP, or else the tagged form */
+  toJSON() {
+    return literalText(this) ?? this.json;
   }
 
   /**

@@ -4,9 +4,6 @@ const { types } = require('node:util');
 const { Opaque, fromSource, toSource } = require('./opaque.js');
 
 const DEEPEST = 100;
-const MOST_WARNINGS = 100;
-const warned = new Set();
-let heldWarnings; // see encodeTentatively
 
 /** A Python tuple, for keys of dicts and members of sets: `Tuple.of('a', 1)`. Everywhere else an array will do. */
 class Tuple extends Array {
@@ -77,7 +74,7 @@ function decode(json, revive = (reference) => reference) {
 
 /**
  * The JSON text of a value. Instances of classes become dicts of their fields, or what their toJSON() returns.
- * Throws a TypeError for what has no value, or would lose all its contents.
+ * Throws a TypeError for what has no value, or would lose some of its contents.
  */
 function encode(value, depth = 1) {
   switch (typeof value) {
@@ -95,23 +92,16 @@ function encode(value, depth = 1) {
  * Encodes a value that may turn out to be a listener.
  *
  * @param {unknown} value
- * @returns {() => string} returns, throws and warns as encode() would have
+ * @returns {() => string} returns and throws as encode() would have
  */
 function encodeTentatively(value) {
-  const outer = heldWarnings;
-  const warnings = heldWarnings = new Set();
   try {
     const text = encode(value);
-    return () => {
-      warnings.forEach((message) => warn(message));
-      return text;
-    };
+    return () => text;
   } catch (error) {
     return () => {
       throw error;
     };
-  } finally {
-    heldWarnings = outer;
   }
 }
 
@@ -151,19 +141,7 @@ function time(date) {
 }
 
 /**
- * Says once that a part of a value is lost. It does not throw: programs rely on the rest being stored.
- *
- * @param {string} message
- */
-function warn(message) {
-  heldWarnings?.add(message);
-  if (heldWarnings || warned.has(message) || warned.size >= MOST_WARNINGS) return;
-  warned.add(message);
-  process.emitWarning(message, { code: 'HOLDFAST_LOST_CONTENTS' });
-}
-
-/**
- * Warns if the host will take two of these for the same, and keep one. It compares them as Python does.
+ * Throws if the host would take two of these for the same, and keep one. It compares them as Python does.
  *
  * @param {Iterable<unknown>} keys of a Map or Set
  * @param {number} depth
@@ -178,8 +156,8 @@ function checkDistinct(keys, depth) {
     return key instanceof FrozenSet ? `{${Array.from(key, compared).sort().join()}}` : encode(key, depth + 1);
   };
   if (new Set(all.map(compared)).size < all.length) {
-    warn('two keys of a Map or members of a Set are equal as values, as 1 and true are, so the host keeps only one. '
-      + 'Make them differ, or leave one out');
+    throw new TypeError('two keys of a Map or members of a Set are equal as values, as 1 and true are, so the host '
+      + 'would keep only one. Make them differ, or leave one out');
   }
 }
 
@@ -246,9 +224,8 @@ function object(value, depth) {
     keys.push(...['name', 'message'].filter((key) => !keys.includes(key) && typeof value[key] === 'string'));
   } else if (!isPlain && hidesContents(value)) {
     const name = value.constructor?.name || 'an object';
-    const advice = 'Convert it to an array, bytes, text or a plain object, or give its class a toJSON()';
-    if (depth === 1) throw new TypeError(`${name} is no value: its contents would be lost. ${advice}`);
-    warn(`${name} inside a value is stored as {}: its contents are lost. ${advice}`);
+    throw new TypeError(`${name} is no value: its contents would be lost. Convert it to an array, bytes, text or a `
+      + 'plain object, or give its class a toJSON()');
   }
   const entries = [];
   for (const key of keys) {

@@ -70,15 +70,24 @@ test('what would lose all its contents is refused', () => {
     '[{},{"a":1},{"$set":[1,"1",false]}]');
 });
 
-test('a value that loses only a part is stored, with one warning for each cause', (t) => {
-  const { mock } = t.mock.method(process, 'emitWarning', () => {});
-  for (const value of [...HIDDEN, ...HIDDEN]) assert.equal(encode({ job: 7, value }), '{"job":7,"value":{}}');
-  assert.equal(encode(new Set([1, true])), '{"$set":[1,true]}');
-  assert.equal(encode(new Map([[Tuple.of(1), 1], [Tuple.of(1), 2]])),
-    '{"$dict":[[{"$tuple":[1]},1],[{"$tuple":[1]},2]]}');
-  assert.equal(mock.callCount(), HIDDEN.length + 1);
-  assert.match(mock.calls[0].arguments[0], /^RegExp inside a value is stored as {}/);
-  assert.match(mock.calls.at(-1).arguments[0], /the host keeps only one/);
+test('so is a value that would lose a part', () => {
+  for (const value of HIDDEN) {
+    for (const outer of [{ job: 7, value }, [value], new Map([[1, value]]), new Set([value])]) {
+      assert.throws(() => encode(outer), /its contents would be lost.*toJSON/);
+    }
+  }
+  for (const equal of [new Set([1, true]), new Map([[Tuple.of(1), 1], [Tuple.of(1), 2]])]) {
+    assert.throws(() => encode(equal), /the host would keep only one/);
+  }
+});
+
+test('JSON.stringify gives the text of a literal, and the tagged form of any other opaque value', () => {
+  const [price, other] = ['decimal.Decimal', 'shop.Cart'].map((type) => ({
+    $foreign: { language: 'python', type, parts: '19.90' },
+  }));
+  const read = decode(structuredClone({ price, other }));
+  assert.equal(JSON.stringify(read), JSON.stringify({ price: '19.90', other }));
+  assert.equal(encode(read), JSON.stringify({ price, other }));
 });
 
 test('an error is a dict of its fields, its name and its message', () => {

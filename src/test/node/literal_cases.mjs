@@ -16,7 +16,7 @@ for (const [value, text] of literals) {
     assert.equal((await holdfast.state('keeper', value)).key, text);
     assert.equal((await holdfast.counter(value).reference()).name, text);
     assert.equal((await (await holdfast.find(value)).reference()).name, text);
-    assert.deepEqual(JSON.parse(JSON.stringify(value)), { json: value.json }, 'released programs read this');
+    assert.equal(JSON.stringify(value), JSON.stringify(text));
   });
 }
 
