@@ -147,9 +147,6 @@ class Registry:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
         from multiprocessing.managers import SyncManager
-        from .registered import AndPublic
-        if exposed is None and callable is not None and getattr(proxytype, "_exposed_", None) is not None:
-            exposed = AndPublic(proxytype._exposed_)
         if "_office" not in vars(cls):
             cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
         before = cls._office._registry.get(typeid)  # a client's declaration does not replace what a worker needs

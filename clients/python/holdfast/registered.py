@@ -38,12 +38,6 @@ class _Thread(threading.local):
 _thread = _Thread()
 
 
-class AndPublic(Tuple[str, ...]):
-    """As `exposed`: these names, and all public methods, which programs may call whatever their proxy type lists."""
-
-    and_public = True  # which the code of workers can read without an import
-
-
 class _Ident(str):
     """The id in a token. A connection gets only this with a request, so it knows how to call the object."""
 
@@ -136,8 +130,6 @@ class RegisteredProxy(managers.BaseProxy, Proxy):
         if ident is None or name[:1] == "_":
             raise AttributeError("%r object has no attribute %r" % (type(self).__name__, name))
         if name in ident.operations:
-            if name not in getattr(ident.proxytype, "_exposed_", (name,)):
-                _warn_of_unlisted(ident.proxytype.__name__, name)
             return lambda *args, **named: ident.call(name, args, named)
         if ("in_worker" not in ident.described or name in vars(ObjectOperations)
                 or _camel_case(name) in map(_camel_case, ident.operations.values())):
@@ -219,12 +211,6 @@ def _warn_of_built_in(typeid: str, kind: str) -> None:
 def _warn_of_passed_over(proxytype: str, where: str) -> None:
     tell("the proxy type %s is not used in a %s, which calls the exposed methods directly. If you need the proxy's own "
          "code, make the call outside", proxytype, where)
-
-
-@functools.lru_cache(maxsize=1_000)
-def _warn_of_unlisted(proxytype: str, method: str) -> None:
-    tell("%s() is called although %s._exposed_ does not list it. Add it there, or hide it with register(exposed=...)",
-         method, proxytype)
 
 
 def _opened(remote: Remote, proxytype: Any, described: Description) -> Any:

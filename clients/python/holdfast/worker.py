@@ -1142,11 +1142,6 @@ class Server(managers.Server):
 
     def create(self, connection: object, typeid: str, /, *args: object, **named: object) -> tuple:
         ident, exposed = super().create(connection, typeid, *args, **named)
-        if getattr(self.registry[typeid][1], "and_public", False):
-            made, allowed, _ = self.id_to_obj[ident]
-            with contextlib.suppress(Exception):  # of a property
-                exposed = tuple(dict.fromkeys((*exposed, *managers.public_methods(made))))
-            allowed.update(exposed)
         made, allowed, _ = self.id_to_obj[ident]
         operations = operations_of(typeid, made, exposed)
         allowed.update(operations)
@@ -1377,7 +1372,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1380, r'''
+_MODULES["holdfast_worker.offers"] = 1375, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1461,7 +1456,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1464, r'''
+_MODULES["holdfast_worker.option_files"] = 1459, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1536,7 +1531,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1539, r'''
+_MODULES["holdfast_worker.pickles"] = 1534, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1705,7 +1700,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1708, r'''
+_MODULES["holdfast_worker.pools"] = 1703, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1829,7 +1824,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1832, r'''
+_MODULES["holdfast_worker.proxies"] = 1827, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1946,7 +1941,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1949, r'''
+_MODULES["holdfast_worker.readiness"] = 1944, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -2006,7 +2001,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2009, r'''
+_MODULES["holdfast_worker.stops"] = 2004, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2045,7 +2040,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2048, r'''
+_MODULES["holdfast_worker.supervisor"] = 2043, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2171,7 +2166,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2174, r'''
+_MODULES["holdfast_worker.tasks"] = 2169, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2348,7 +2343,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2351, r'''
+_MODULES["holdfast_worker.threads"] = 2346, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2399,7 +2394,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2402, r'''
+_MODULES["holdfast_worker.turns"] = 2397, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2602,7 +2597,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2605, r'''
+_MODULES["holdfast_worker.waits"] = 2600, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2729,7 +2724,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2732, r'''
+_MODULES["holdfast_worker.backoff"] = 2727, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

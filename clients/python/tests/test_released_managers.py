@@ -48,13 +48,22 @@ class Narrow(managers.BaseProxy):
     _exposed_ = ("hold",)
 
 
+class Adding(managers.BaseProxy):
+    _exposed_ = ("add",)
+
+
+class Attributes(managers.NamespaceProxy):
+    _exposed_ = (*managers.NamespaceProxy._exposed_, "add")
+
+
 class Office(holdfast.Manager):
     pass
 
 
 Office.register("Tally", Tally)
-Office.register("NarrowTally", Tally, Narrow)
-Office.register("OpenTally", Tally, managers.NamespaceProxy)
+Office.register("NarrowTally", Tally, Adding)
+Office.register("ClosedTally", Tally, Narrow)
+Office.register("OpenTally", Tally, Attributes)
 Office.register("Boss", Boss, method_to_typeid={"entries": "dict"})
 Office.register("Account", Account, method_to_typeid={"child": "Child"})
 Office.register("Child", create_method=False)
@@ -125,6 +134,11 @@ class ObjectsTest(unittest.TestCase):
                     self.assertIsInstance(next(holdfast.watch(tally)), holdfast.State)
                     tally.drop()
                     self.assertRaises(LookupError, lambda: tally.add())  # noqa: B023
+
+    def test_a_method_that_the_proxy_type_does_not_expose_is_hidden(self) -> None:
+        tally = self.m.ClosedTally()
+        self.assertRaises(AttributeError, lambda: tally.add())
+        self.assertRaises(managers.RemoteError, tally._callmethod, "add")
 
     def test_a_method_has_both_spellings(self) -> None:
         self.assertEqual(1, self.m.Tally().add_one())

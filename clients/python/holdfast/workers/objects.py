@@ -31,11 +31,6 @@ class Server(managers.Server):
 
     def create(self, connection: object, typeid: str, /, *args: object, **named: object) -> tuple:
         ident, exposed = super().create(connection, typeid, *args, **named)
-        if getattr(self.registry[typeid][1], "and_public", False):
-            made, allowed, _ = self.id_to_obj[ident]
-            with contextlib.suppress(Exception):  # of a property
-                exposed = tuple(dict.fromkeys((*exposed, *managers.public_methods(made))))
-            allowed.update(exposed)
         made, allowed, _ = self.id_to_obj[ident]
         operations = operations_of(typeid, made, exposed)
         allowed.update(operations)
