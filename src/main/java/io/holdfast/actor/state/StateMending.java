@@ -24,6 +24,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.fields.NamedClasses;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadPolicy;
@@ -81,6 +82,16 @@ public final class StateMending {
         : ofEntry(StateCalls.argument(call, EntryMend.class));
   }
 
+  /** Stored fields name their classes, and nothing that comes from the network may be loaded by name. */
+  private void requireNoNewClass(Value mended) {
+    if (schema == null || schema.isOfFields()) {
+      if (!NamedClasses.in(data.state().state()).containsAll(NamedClasses.in(mended))) {
+        throw new BadArguments("an edit cannot add a Java class to a state, because the host would run its code. "
+            + "Name only classes that the state has, or make the change with a method of the object");
+      }
+    }
+  }
+
   private Future<List<ActorFact>> ofState(StateMend asked) {
     if (asked.delete() == (asked.state().isPresent() || !asked.changes().isEmpty() || asked.version().isPresent())) {
       throw new BadArguments("to mend a state, give 'changes' or a whole 'state'; to delete it, give only 'delete'");
@@ -103,6 +114,7 @@ public final class StateMending {
     long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
     StateSet mended = requireStorable(home, new StateSet(version, edited(asked.state().orElse(data.state().state()),
         asked.changes(), version, ClassSchema::state)));
+    requireNoNewClass(mended.state());
     SortedParts sorted = data.sorted().movedTo(data.state().state(), mended.state());
     return checked("state", mended.state(), state -> new StoredValues(new StateSet(version, (DictValue) state), sorted,
         Map.of()), values -> values.state().state())
@@ -114,6 +126,7 @@ public final class StateMending {
       throw new Unavailable(refused(home, home.classes().missing(ActorNames.type(home.name()))));
     }
     StateSet edited = new StateSet(seen.version(), edited(seen.state(), changes, seen.version(), ClassSchema::state));
+    requireNoNewClass(Value.list(seen.state(), edited.state()));
     added.clear();
     // Without a downgrade, the reader has seen the stored state, which the upgrade may not take.
     boolean isAsStored = seen.state().equals(data.state().state())

@@ -1,6 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.backup.AdmittedClasses;
 import io.holdfast.journal.tools.BadExport;
 import io.holdfast.object.ObjectType;
 import io.holdfast.server.settings.ExitCode;
@@ -13,7 +14,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +38,14 @@ final class ImportCommand extends ImportingCommand {
       + "messages and deliveries go on without a jump. Only for a planned move: the export has every change, and is "
       + "imported once.")
   private boolean keepNumbers;
+
+  @Option(names = "--classes", paramLabel = "NAME", split = ",", description = "The Java packages and classes that "
+      + "the states of durable objects may name, because the host runs their code. The JDK's are always allowed.")
+  private List<String> classes = new ArrayList<>();
+
+  Optional<AdmittedClasses> admitted() {
+    return Optional.of(new AdmittedClasses(classes));
+  }
 
   @Override
   int work(Terminal terminal) throws IOException {

@@ -80,6 +80,7 @@ public final class JournalImport {
   private final EarlierSessions earlier = new EarlierSessions(new SecureRandom());
   private NumberFloor floor; // null if the numbers stay
   private Pauses pauses = Pauses.NONE;
+  private AdmittedClasses admitted; // null for all
   private HeaderLine header;
   private PartitionLayout layout;
   private JournalBuilder out;
@@ -117,6 +118,11 @@ public final class JournalImport {
   /** Makes the new host start with everything paused. Call this before the run. */
   public void pauseAll(long nowMs) {
     pauses = pauses.with(Pauses.ALL, true, nowMs);
+  }
+
+  /** Refuses the states that name other classes. Call this before the run, unless the host has written the export. */
+  public void admitOnly(AdmittedClasses classes) {
+    admitted = classes;
   }
 
   /** After the run: what the new host starts with, including the pauses in the export. */
@@ -391,6 +397,11 @@ public final class JournalImport {
     beginFacts();
     facts++;
     requireReadable(fact.encoded());
+    if (admitted != null) {
+      admitted.refusalOf(fact.encoded(), Extension.owns(object.made())).ifPresent(why -> {
+        throw in.bad(why);
+      });
+    }
     if (applied != null) {
       applied.replay(List.of(fact.encoded()));
       HoldfastException broken = applied.whyEnded();

@@ -60,6 +60,10 @@ final class StaticConstants {
     OF_JDK.forEach((name, constant) -> own.put(constant, name));
   }
 
+  static boolean isOfJdk(String name) {
+    return OF_JDK.containsKey(name);
+  }
+
   /** Returns null unless the object is an own constant of a class that was seen so far. */
   String ownName(Object object) {
     return own.get(object);

@@ -22,7 +22,7 @@ import java.util.Map;
 /** Proxies and listeners in a state. Those that the factory has made are {@link Dependencies} instead. */
 final class StoredProxies {
   /** No class has this name, so a host that knows no stored proxies refuses the state. */
-  private static final String MARK = "stored proxy";
+  static final String MARK = "stored proxy";
 
   /** Jackson itself would initialize each class that a type names. */
   private static final class Types extends TypeFactory {

@@ -381,7 +381,8 @@ class KeysEverywhereTest {
     host.out("backup run archive --once");
     host.out("journal export export.jsonl");
 
-    for (String command : List.of("backup restore archive --data restored", "journal import export.jsonl --data new")) {
+    for (String command : List.of("backup restore archive --data restored",
+        "journal import export.jsonl --classes io.holdfast.cli.keys --data new")) {
       succeeded(CommandRun.run(directory, Map.of(), command.split(" ")));
       try (BankHost other = new BankHost(directory, command.replaceAll(".* ", ""))) {
         other.deploy(Bank.accounts("known"));
@@ -390,6 +391,43 @@ class KeysEverywhereTest {
         assertThat(other.out("ls account/")).doesNotContain("forgotten");
       }
     }
+  }
+
+  public static class Envelope {
+    private Object content;
+
+    static class Letter {
+    }
+
+    static class Intruder {
+    }
+
+    public void fill() {
+      content = new Letter();
+    }
+  }
+
+  @Test
+  void neitherAnEditNorAnImportChoosesAClassThatNobodyHasAdmitted() throws IOException {
+    String intruder = Envelope.Intruder.class.getName();
+    try (BankHost own = new BankHost(directory, "envelopes")) {
+      own.deploy(SharedVerticle.perKey("envelope", Envelope.class, key -> new Envelope()));
+      await(own.objects.call("envelope/a", "fill"));
+      assertThat(own.run("state envelope/a --set content={\"@class\":\"" + intruder + "\"}").text())
+          .contains("cannot add a Java class");
+      own.out("journal export envelopes.jsonl");
+    }
+    String letter = Envelope.Letter.class.getName();
+    Files.writeString(directory.resolve("edited.jsonl"),
+        Files.readString(directory.resolve("envelopes.jsonl")).replace(letter, intruder));
+
+    assertThat(imported("envelopes.jsonl").text()).contains("Envelope$Letter", "--classes");
+    assertThat(imported("edited.jsonl --classes " + letter).text()).contains("Envelope$Intruder", "--classes");
+    succeeded(imported("envelopes.jsonl --classes shop,io.holdfast.cli"));
+  }
+
+  private static Ended imported(String arguments) {
+    return CommandRun.run(directory, Map.of(), ("journal import --data admitted " + arguments).split(" "));
   }
 
   // ---------------------------------------------------------------- preflight

@@ -94,6 +94,15 @@ public class StoredClassesTest {
 
   @ParameterizedTest
   @MethodSource("edits")
+  void eachWayToNameAClassIsFoundWithoutRunningIt(String json) {
+    INITIALIZED.clear();
+    assertThat(NamedClasses.in(ValueJson.fromText(json.replace('\'', '"')))).singleElement().asString()
+        .startsWith(Intruder.class.getName());
+    assertThat(INITIALIZED).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
   void anEditedStateInitializesNoClassThatItsFieldDoesNotAdmit(String json) {
     INITIALIZED.clear();
     if (json.startsWith("{'text':{'@class':'" + IntruderEnum.class.getName())) {
