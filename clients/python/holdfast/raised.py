@@ -96,6 +96,21 @@ def _unpickled(kind: Any, args: Tuple[Any, ...], members: Dict[str, Any]) -> Any
     return rebuilt(also_failed(kind), args, members, "")
 
 
+@functools.lru_cache(maxsize=None)
+def _with_getters(kind: Any) -> Any:
+    """A subclass in which a property gives what it gave in the worker, because its private attribute was not sent."""
+    def arrived(error: Any, name: str) -> Any:
+        if name not in vars(error):
+            raise AttributeError("%r object has no attribute %r" % (kind.__name__, name))
+        return vars(error)[name]
+
+    def reduce(error: Any, protocol: int) -> Any:
+        return kind.__reduce_ex__(error, protocol) if issubclass(kind, Failed) else (
+            rebuilt, (kind, error.args, vars(error), ""))
+    return type(kind.__name__, (kind,), {"__module__": kind.__module__, "__slots__": (), "__getattr__": arrived,
+                                         "__reduce_ex__": reduce})
+
+
 def rebuilt(kind: Any, args: Tuple[Any, ...], members: Dict[str, Any], stack: str,
             text: Optional[str] = None) -> Optional[Exception]:
     """An instance, made without the class's constructor. None if the class needs more than this.
@@ -108,8 +123,13 @@ def rebuilt(kind: Any, args: Tuple[Any, ...], members: Dict[str, Any], stack: st
             if isinstance(error, OSError):  # which keeps errno outside its attributes
                 OSError.__init__(error, *args)
         object.__setattr__(error, "args", args)
+        getters = {name for name in members if isinstance(getattr(kind, name, None), property)}
         for name, value in members.items():
-            object.__setattr__(error, name, value)
+            if name not in getters:
+                object.__setattr__(error, name, value)
+        if lost := [name for name in getters if not hasattr(error, name)]:
+            vars(error).update({name: members[name] for name in lost})
+            error.__class__ = _with_getters(kind)
         object.__setattr__(error, "__cause__", RemoteTraceback(stack) if stack else None)
         str(error)
         return error

@@ -139,6 +139,16 @@ for name, (hint, value, shown) in KINDS.items():
                       "__type__": hint.__name__, "value": shown})})
 
 
+class Unpaid(Exception):
+    def __init__(self, cents: int) -> None:
+        super().__init__("unpaid")
+        self._api_key, self._cents, self.currency = SECRET, cents, "EUR"
+
+    @property
+    def cents(self) -> int:
+        return self._cents
+
+
 def returning(hint: Any, value: Any) -> Any:
     def method(self: Any) -> Any:
         return value
@@ -159,6 +169,9 @@ class Profile(holdfast.Actor, type="profile"):
 
     def share(self) -> Union[Fraction, Person]:
         return Fraction(1, 3)
+
+    def demand(self) -> None:
+        raise Unpaid(250)
 
     def refuse(self) -> None:
         raise having(ValueError("no entry"), "user", User(name="ann"))

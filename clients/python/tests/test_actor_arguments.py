@@ -81,6 +81,7 @@ def produce() -> HINT:
     return got.pop()
 
 class Shop(holdfast.Actor, type="deployed"):
+    @holdfast.internal(False)
     def take(self, value: HINT):
         got.append(value)
 

@@ -74,9 +74,11 @@ class Payer(holdfast.Actor, type="outcome_payer"):
             except ShortOfMoney as error:
                 heard.put(error)
 
+    @holdfast.internal(False)
     def done(self, way: str, voucher: Voucher) -> None:
         heard.put(voucher)
 
+    @holdfast.internal(False)
     def failed(self, way: str, error: Exception) -> None:
         heard.put(error)
 
@@ -163,6 +165,7 @@ class OutcomesTest(unittest.TestCase):
                     return paid(answer)
 
             class NextPayer(Payer, type="outcome_payer"):
+                @holdfast.internal(False)
                 def done(self, way: str, voucher: Token) -> None:
                     heard.put(voucher)
 

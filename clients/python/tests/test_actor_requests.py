@@ -63,6 +63,8 @@ class RequestsTest(KitCase):
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=lambda number: a.got(number)).twice(1)),
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=a._note).twice(1)),
                 ("a method of this actor", lambda a: a.request(Buyer, 2, then=Buyer().got).twice(1)),
+                (r"internal\(False\)", lambda a: a.request(Buyer, 2, then=a.run).twice(1)),
+                (r"internal\(False\)", lambda a: a.task(charge, or_else=a.run)("1")),
                 ("without calling it", lambda a: a.task(charge, then=a.got(1))("1")),
                 ("called the task charge directly", lambda a: charge("1")),
                 (r"write it as self.task\(charge", lambda a: [a.task(charge), a.task(charge)("1")]),
@@ -144,6 +146,7 @@ class RequestsTest(KitCase):
                 self.task = task
                 holdfast.Actor.request(self, Older, 2, then=self.note).cancel_task()
 
+            @holdfast.internal(False)
             def note(self, text: str) -> None:
                 self.task += " " + text
 

@@ -130,9 +130,11 @@ class Base(holdfast.Actor):
     async def _check(self) -> bool:
         return False
 
+    @holdfast.internal(False)
     def done(self) -> None:
         heard.put("done")
 
+    @holdfast.internal(False)
     def failed(self, error: Exception) -> None:
         heard.put(error)
 

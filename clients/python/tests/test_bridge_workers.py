@@ -47,6 +47,7 @@ class Shop(holdfast.Actor, type="shop"):
         for _ in range(times):
             self.task(sms, then=self.note)()
 
+    @holdfast.internal(False)
     def note(self) -> None:
         self.notes.append(os.getpid())
 

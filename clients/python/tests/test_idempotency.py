@@ -102,6 +102,7 @@ class VerdictsTest(DeployingCase):
                 def pay(self, cents: int): return cents
                 def deny(self): raise holdfast.Denied("no")
                 def start(self): self.task(charge, or_else=self.ended)()
+                @holdfast.internal(False)
                 def ended(self, error): self.send("ends").put(str(error))
                 def fail(self):
                     runs.append(1)

@@ -21,6 +21,7 @@ class KitPreflightTest(unittest.TestCase):
                 self.notes[cents] = "refund"
                 self.task(pay, then=partial(self.paid, cents))(cents)
 
+            @holdfast.internal(False)
             def paid(self, cents: int, receipt: str) -> None:
                 raise SystemExit
 
@@ -44,6 +45,7 @@ class KitPreflightTest(unittest.TestCase):
         class Till(holdfast.Actor, type="checked_till", version=2):
             notes: Entries[int, str]
 
+            @holdfast.internal(False)
             def paid(self, mills: Annotated[int, Formerly("cents")], receipt: str) -> None:
                 raise SystemExit
 

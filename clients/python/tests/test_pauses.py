@@ -23,6 +23,7 @@ class Samovar(holdfast.Actor, type="samovar"):
         self.task(brew, then=self.brewed)()
         self.remind("hot", timedelta(milliseconds=1)).whistle()
 
+    @holdfast.internal(False)
     def brewed(self) -> None:
         self.done += "task;"
 

@@ -143,6 +143,7 @@ def charge() -> %s:
 class Till(holdfast.Actor, type="deployed", changes_to="changes"):
     seen: str = ""
     def pay(self): self.task(charge, then=self.paid)()
+    @holdfast.internal(False)
     def paid(self, result: %s): self.seen = repr(result)
 """
 PARTS = """
@@ -201,6 +202,7 @@ class Desk(holdfast.Actor, type="desk"):
         self.remind("now", 0).arrive(patch)
         self.task(echo, then=partial(self.arrive, patch))(patch)
 
+    @holdfast.internal(False)
     def arrive(self, patch: Patch, outcome: Optional[Patch] = None):
         seen.extend([patch] if outcome is None else [patch, outcome])
 

@@ -1,4 +1,4 @@
-"""Over HTTP, a result has only what its annotation shows. Python callers get all of it."""
+"""A result has only what its annotation shows. Only Python programs with the shared key get all of it."""
 import base64
 import contextlib
 import hmac
@@ -6,6 +6,7 @@ import http.client
 import json
 import os
 import pathlib
+import pickle
 import secrets
 import subprocess
 import sys
@@ -25,7 +26,7 @@ from .programs import LATEST_S
 RELEASE_0_5 = pathlib.Path(PACKAGES, "../../src/test/released/124251ae/files.tar.gz")
 if is_installed("pydantic"):
     with mock.patch.dict(actor_names.defined):  # or later private hosts would run these
-        from .profiles import ANN, CASES, SECRET, Person, Profile, Public
+        from .profiles import ANN, CASES, SECRET, Person, Profile, Public, Unpaid
 
 
 class HttpCase(unittest.TestCase):
@@ -124,7 +125,23 @@ class ShownTest(HttpCase):
                 for name, value in wanted.items():
                     with self.subTest(name, instances=instances):
                         self.assertEqual(value, getattr(m.actor(Profile, 1), "get_" + name)())
-                self.assertRaisesRegex(TypeError, "only as a pickle", m.actor(Profile, 1).get_cycle)
+                self.assertEqual(Person(**ANN), m.actor(Profile, 1).get_cycle())
+
+    def test_a_user_on_the_bridge_sees_no_more_than_over_http(self) -> None:
+        self.stack.enter_context(self.worker())
+        m = self.stack.enter_context(holdfast.Manager(self.at["bridge"], self.key[::-1].encode(), user="ana"))
+        for name in CASES:
+            with self.subTest(name):
+                call = getattr(holdfast.idempotent(m.actor("profile", 1), name), "get_" + name)
+                self.assertNotIn(SECRET.encode(), pickle.dumps([call(), call()]))
+        for kind, actor in (holdfast.Failed, m.actor("profile", 1)), (Unpaid, m.actor(Profile, 1)):
+            with self.assertRaises(kind) as raised:
+                actor.demand()
+            self.assertEqual(("EUR", 250), (raised.exception.currency, raised.exception.cents))
+            self.assertNotIn(SECRET, repr(vars(raised.exception)))
+        with self.assertRaises(Unpaid) as own:
+            self.m.actor(Profile, 1).demand()
+        self.assertEqual(250, own.exception.cents)
 
     def test_states_entries_errors_and_the_document_agree(self) -> None:
         self.stack.enter_context(self.worker())

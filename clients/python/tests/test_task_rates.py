@@ -28,9 +28,11 @@ MAILER = """
             for number in range(count):
                 self.task(mail, then=self.sent, or_else=self.lost)(number, *args, **named)
 
+        @holdfast.internal(False)
         def sent(self) -> None:
             self.send("ends").put("sent")
 
+        @holdfast.internal(False)
         def lost(self, error: Exception) -> None:
             self.send("ends").put("throttled" if isinstance(error, holdfast.Throttled) else repr(error))
     """

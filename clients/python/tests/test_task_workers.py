@@ -59,9 +59,11 @@ class Shop(holdfast.Actor, type="shop"):
         if number == 39:
             self.cancel_task("s")
 
+    @holdfast.internal(False)
     def done(self) -> None:
         self.notes.append("done")
 
+    @holdfast.internal(False)
     def failed(self, error: Exception) -> None:
         self.notes.append("lost" if isinstance(error, holdfast.Unknown) else 1 / 0)
 

@@ -82,6 +82,7 @@ async def label(sku: str) -> str:
 
 
 class Parcel(holdfast.Actor, type="parcel"):
+    @holdfast.internal(False)
     def pack(self) -> None:
         self.task(weigh, then=self.weighed, or_else=self.pack)("tea")
         self.task(weigh, then=self.pack)(1)  # type: ignore[arg-type]
@@ -95,6 +96,7 @@ class Parcel(holdfast.Actor, type="parcel"):
     def weighed(self, grams: int) -> None:
         print(grams + weigh("tea"))
 
+    @holdfast.internal(False)
     async def labelled(self, text: str) -> None:
         print(text + await label("tea"))
 '''

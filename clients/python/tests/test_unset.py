@@ -46,6 +46,7 @@ class Deal(holdfast.Actor, type="deal", changes_to="changes"):
     def keep(self, given: HINT): self.kept = self.all[1] = given
     def pass_on(self): self.task(echo, then=partial(self.arrive, self.kept))(self.kept)
     def later(self, given: HINT): self.remind("r", 5).keep(given)
+    @holdfast.internal(False)
     def arrive(self, given: HINT, outcome: HINT): seen.extend([given, outcome])
 """
 PLAIN = AROUND % ("int", "Terms")

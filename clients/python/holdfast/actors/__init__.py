@@ -2,6 +2,7 @@
 import builtins
 import contextlib
 import copy
+import functools
 import inspect
 import re
 import threading
@@ -36,6 +37,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
 _YIELDING = ("request", "task", "cancel_task")  # common words, which a class may use for members of its own
 _LONGEST_NAME = 200
+_INTERNAL, _CONTINUES = "_holdfast_internal", "_holdfast_continues"
 _USED = (Use.TESTED, Use.STORED)
 _USE_THEN = "Name a method with then=, which gets the result"
 _INSTEAD = {"send": "To get the result, use self.request(…, then=…) or self.ask(…)", "request": _USE_THEN,
@@ -118,8 +120,14 @@ class Effects:
 
     def plan(self, actor: "Actor", result: Any, then: Then[Any], or_else: Then[Any]) -> Dict[str, Any]:
         """The continuations of a request or a task. @param result: its annotation"""
-        return {"then": continuation(actor, then, RESULT, result),
-                "or_else": continuation(actor, or_else, ERROR, Exception), "dropped": False}
+        calls = {"then": continuation(actor, then, RESULT, result),
+                 "or_else": continuation(actor, or_else, ERROR, Exception)}
+        for op in (each["op"] for each in calls.values() if each):
+            if not may_continue(type(actor), op):
+                raise TypeError("clients can call %s.%s, and so fake the outcome that it continues. Mark it "
+                                "@holdfast.internal, or @holdfast.internal(False) if they may call it"
+                                % (type(actor).__name__, op))
+        return {**calls, "dropped": False}
 
     def cancel_task(self, name: str, replaces: bool = False) -> None:
         with self:
@@ -155,26 +163,42 @@ def reads(method: F) -> F:
     return method
 
 
-def internal(method: F) -> F:
+@overload
+def internal(method: bool) -> Callable[[F], F]: ...
+
+
+@overload
+def internal(method: F) -> F: ...
+
+
+def internal(method: Any) -> Any:
     """Marks a method that only actors can call: by a message, a request, a reminder, or as a continuation. Clients get
-    Denied. A method that overrides it is internal, too."""
-    method.__dict__["_holdfast_internal"] = True
-    return method
+    Denied. A method that overrides it is internal, too. Every continuation needs this mark, or `internal(False)` if
+    clients may call it."""
+    def mark(marked: F) -> F:
+        marked.__dict__[_CONTINUES if method is False else _INTERNAL] = True
+        return marked
+    return mark if isinstance(method, bool) else mark(method)
 
 
 def is_marked_internal(kind: Type[Any], name: str) -> bool:
-    return any(_has_mark(vars(base).get(name), name, 8) for base in kind.__mro__)
+    return any(_has_mark(vars(base).get(name), name, _INTERNAL) for base in kind.__mro__)
 
 
-def _has_mark(method: Any, name: str, depth: int) -> bool:
+@functools.lru_cache(maxsize=10_000)
+def may_continue(kind: Type[Any], name: str) -> bool:
+    return any(_has_mark(vars(base).get(name), name, mark) for base in kind.__mro__ for mark in (_INTERNAL, _CONTINUES))
+
+
+def _has_mark(method: Any, name: str, mark: str, depth: int = 8) -> bool:
     """A decorator without functools.wraps has the marked method only in its closure."""
-    if hasattr(method, "_holdfast_internal"):
+    if hasattr(method, mark):
         return True
     for cell in method.__closure__ or () if depth and inspect.isfunction(method) else ():
         with contextlib.suppress(ValueError):  # an empty cell
             inner = cell.cell_contents
-            if inspect.isfunction(inner) and (inner.__name__ == name or "_holdfast_internal" not in vars(inner)) \
-                    and _has_mark(inner, name, depth - 1):
+            if inspect.isfunction(inner) and (inner.__name__ == name or mark not in vars(inner)) \
+                    and _has_mark(inner, name, mark, depth - 1):
                 return True
     return False
 

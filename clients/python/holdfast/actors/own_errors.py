@@ -11,7 +11,7 @@ from uuid import UUID
 from ..actor_names import defined
 from ..errors import Failed, add_attributes, error_of
 from ..values import encoded
-from .data.pickles import members_of_error
+from .data.pickles import public_members
 from .data.values import COLLECTIONS, PLAIN
 
 # Among the attributes of a reply: the module and the name of the class.
@@ -21,9 +21,9 @@ _HEAVIEST_ATTRIBUTES, _DEEPEST_ATTRIBUTE = 4_096, 8  # the limits of a host
 
 
 def attributes_of(error: BaseException) -> Dict[str, Any]:
-    """What travels of an exception without its pickle: the attributes that are plain data, and its origin."""
+    """What travels of an exception without its pickle: the public attributes with plain data, and its origin."""
     kept, room = {}, _HEAVIEST_ATTRIBUTES
-    for name, each in members_of_error(error).items():
+    for name, each in public_members(error).items():
         left = _room_after([name, each], room, _DEEPEST_ATTRIBUTE)
         if left > 0:
             kept[name], room = each, left
@@ -114,6 +114,9 @@ def _also_of(kind: Any, error: Any) -> BaseException:
 
 
 def _no_attribute(error: BaseException, name: str) -> Any:
+    """A property of the class has failed without its private attribute. What it gave has arrived."""
+    if name in vars(error):
+        return vars(error)[name]
     raise AttributeError("%r object has no attribute %r" % (type(error).__name__, name))
 
 

@@ -22,6 +22,7 @@ class Dossier(holdfast.Actor, type="dossier"):
         self.task(errand, then=self.note)("TASKS-" + label)
         return "ANSWERS-" + label
 
+    @holdfast.internal(False)
     def note(self, text: str) -> str:
         return noted(text)
 

@@ -26,6 +26,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.*;
+import java.util.List;
 import java.util.concurrent.*;
 import java.util.function.Supplier;
 
@@ -173,7 +174,15 @@ public final class Observer implements AutoCloseable {
       Corpus.Ticket.issued = 0;
       return JavaValues.toJava(stored, type);
     });
-    Holders<T> holders = new Holders<>(type, stored, other);
+    Holders<T> holders;
+    try {
+      holders = new Holders<>(type, stored, other);
+    } catch (HoldfastException.BadArguments cannotBeSent) {
+      for (String step : List.of("finds what was read", "finds an equal object", "finds another object", "compute")) {
+        answers.put(type.getSimpleName() + " | " + step, "throws BadArguments");
+      }
+      return;
+    }
     note(type.getSimpleName(), "finds what was read", () -> holders.find(() -> holders.dict.get("k").await(), other));
     note(type.getSimpleName(), "finds an equal object", () -> holders.find(() -> sample.make().apply(1), other));
     note(type.getSimpleName(), "finds another object", () -> holders.find(() -> other, other));

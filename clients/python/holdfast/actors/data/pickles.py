@@ -190,13 +190,28 @@ def members_of_error(error: BaseException) -> Dict[str, Any]:
     return {**own, **vars(error)}
 
 
+def _is_public(name: str) -> bool:
+    return name[:1] != "_" or name == "__notes__"
+
+
+def public_members(error: BaseException) -> Dict[str, Any]:
+    """Its attributes without an underscore in front, and what the properties of its class give."""
+    shown = {name: each for name, each in members_of_error(error).items() if _is_public(name)}
+    for name in dir(type(error)):
+        if _is_public(name) and isinstance(getattr(type(error), name, None), property):
+            with contextlib.suppress(Exception):  # the error itself has to arrive
+                shown[name] = getattr(error, name)
+    return shown
+
+
 class WithAttributes:
     """Is pickled as its exception, with the attributes that can be. The usual pickle would call the constructor with
     `args`, which few constructors take."""
 
-    def __init__(self, error: BaseException, dumps: Callable[[Any], bytes]) -> None:
+    def __init__(self, error: BaseException, dumps: Callable[[Any], bytes], only_public: bool) -> None:
         self._error = error
-        self._state = {name: value for name, value in members_of_error(error).items() if _travels(value, dumps)}
+        self._state = {name: value for name, value in members_of_error(error).items()
+                       if (_is_public(name) or not only_public) and _travels(value, dumps)}
 
     @property  # type: ignore[misc]
     def __class__(self) -> Any:  # pickle compares it with the class that it is to make

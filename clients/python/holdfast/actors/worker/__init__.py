@@ -250,6 +250,7 @@ class ActorWorker:
         if has_no_caller and not reads.troubles and not isinstance(error, Unavailable):  # which only lets it wait
             self._failures.raised(turn, error)
         return failed(link, error, keeps_code=not is_notice or reads.lacks_entries(),
+                      only_public=bool(turn.get("shown")),
                       unfit="call" if is_bug(kind, error) else None,  # which leaves the idempotency key free
                       fingerprint=None if is_refusal(kind, error) else fingerprint(kind))
 

@@ -42,18 +42,22 @@ class Link(Protocol):
     def result(self, value: Any) -> Dict[str, Any]:
         """The part of an answer that has this result."""
 
-    def error(self, error: BaseException) -> Dict[str, Any]:
+    def error(self, error: BaseException, only_public: bool) -> Dict[str, Any]:
         """The exception as the pool takes it."""
 
     def close(self) -> None:
         """Ends the session. The host gives its tasks to others."""
 
 
-def failed(link: Link, error: BaseException, keeps_code: bool = True, **verdict: Any) -> Dict[str, Any]:
-    """The answer for an error. @param keeps_code: whether one of Holdfast's errors stays that"""
+def failed(link: Link, error: BaseException, keeps_code: bool = True, only_public: bool = False,
+           **verdict: Any) -> Dict[str, Any]:
+    """The answer for an error.
+
+    @param keeps_code: whether one of Holdfast's errors stays that
+    @param only_public: whether its pickle leaves out the private attributes, too"""
     if type(error) in BY_CODE.values() and keeps_code:
         return with_verdict({"type": type(error).__name__, "message": str(error)}, code=type(error).__name__, **verdict)
-    described = link.error(error)
+    described = link.error(error, only_public)
     if all(type(each) in worker.PLAIN for each in error.args):
         described["arguments"] = list(error.args)
     return with_verdict(described, attributes=attributes_of(error), **verdict)
@@ -117,8 +121,8 @@ class ListenerLink:
     def result(self, value: Any) -> Dict[str, Any]:
         return {"pickle": worker.dumps(value)}
 
-    def error(self, error: BaseException) -> Dict[str, Any]:
-        return dict(worker.raised(error, WithAttributes(error, worker.dumps)))
+    def error(self, error: BaseException, only_public: bool) -> Dict[str, Any]:
+        return dict(worker.raised(error, WithAttributes(error, worker.dumps, only_public)))
 
     def close(self) -> None:
         self._link.close()
@@ -165,8 +169,8 @@ class BridgeLink:
             encoded((value,))  # fails now, while the caller can be told why
         return {"result": value}
 
-    def error(self, error: BaseException) -> Dict[str, Any]:
-        sent = WithAttributes(error, worker.dumps)
+    def error(self, error: BaseException, only_public: bool) -> Dict[str, Any]:
+        sent = WithAttributes(error, worker.dumps, only_public)
         described = dict(worker.raised(error, sent))
         if described.pop("pickle", None) and not self.is_of_user:
             described["instance"] = sent

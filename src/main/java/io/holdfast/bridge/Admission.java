@@ -10,6 +10,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -204,8 +205,10 @@ final class Admission {
   }
 
   private void open(String replyAddress, Handshake.Login request, Principal proved) {
+    String ending = !request.pickles() || !proved.name().isEmpty() ? Caller.DECLARED_ONLY
+        : request.dataOnly() ? Caller.DATA_ONLY : "";
     accept(replyAddress, request, proved, setup.host().sessions().open(request.leaseMs(), proved.name(),
-        client(request), !request.pickles() || request.dataOnly(), connection), false);
+        client(request), ending, connection), false);
   }
 
   private ClientInfo client(Handshake.Login request) {

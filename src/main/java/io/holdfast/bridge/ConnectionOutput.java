@@ -161,9 +161,16 @@ final class ConnectionOutput {
     }
   }
 
+  /** The pickle of an exception has its private attributes, and a client without pickles has no use for it. */
+  private static HoldfastException withoutInstance(HoldfastException failure) {
+    return failure instanceof HoldfastException.Failed failed && failed.instance() != null
+        ? new HoldfastException.Failed(failed.type(), failed.getMessage(), failed.arguments(), failed.remoteStack(),
+            null, failed.superclasses(), failed.attributes()) : failure;
+  }
+
   void err(String address, String source, HoldfastException failure) {
     try {
-      WireError.write(out, address, source, connection.pickles() == null ? failure
+      WireError.write(out, address, source, connection.pickles() == null ? withoutInstance(failure)
           : connection.pickles().pickled(failure));
     } catch (FrameOutput.FrameTooLong e) {
       WireError.write(out, address, null, HoldfastException.of(failure.code(), "a failure whose words are "

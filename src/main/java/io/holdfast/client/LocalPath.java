@@ -8,6 +8,7 @@ import io.holdfast.host.VertxHost;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -52,7 +53,8 @@ final class LocalPath implements CallPath, Session.Attachment {
 
   private Session open() {
     life = SessionLife.inCluster(0, nowMs());
-    return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false), true, this);
+    return host.sessions().open(0, "", new ClientInfo(ProgramName.ofProcess(), "java", "", false),
+        Caller.DECLARED_ONLY, this);
   }
 
   @Override

@@ -106,7 +106,7 @@ final class HttpCall extends Call {
   /** The answer as JSON. Throws what {@link HttpAnswers#encoded} does. */
   Buffer encoded(Value result) {
     if (plainResult == null) {
-      return tagged(taggedResult == null ? result : shown(result));
+      return tagged(taggedResult == null ? result : ShownResults.narrowed(result, taggedResult, undeclared));
     }
     Value shown = ShownResults.shown(result);
     requireFit(shown);
@@ -123,14 +123,6 @@ final class HttpCall extends Call {
     } catch (MalformedValue tooDeep) {
       // The caller gets the other form, so the call must not fail.
     }
-  }
-
-  /** The whole form is preferred if it hides nothing, because its caller can send that back. */
-  private Value shown(Value result) {
-    Value whole = ShownResults.whole(result);
-    Value shown = Encoder.tagged(whole, taggedResult, undeclared);
-    return shown == whole || whole == result ? shown
-        : Encoder.tagged(ShownResults.shown(result), taggedResult, undeclared);
   }
 
   private Buffer tagged(Value result) {

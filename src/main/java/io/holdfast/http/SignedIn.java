@@ -5,6 +5,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.routing.OwnOperations;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.model.Caller;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +33,7 @@ final class SignedIn {
    */
   void begin(Host host, Principal known, ClientInfo client, long leaseMs, long listedMs) {
     who = known;
-    session = host.sessions().open(leaseMs, who.name(), client, true, new Session.Attachment() {
+    session = host.sessions().open(leaseMs, who.name(), client, Caller.DECLARED_ONLY, new Session.Attachment() {
       @Override
       public Future<Void> displaced() { // never: nobody is told the secret, so no other connection can resume it
         return Future.succeededFuture();

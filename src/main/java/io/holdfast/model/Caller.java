@@ -27,6 +27,10 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static final String DATA_ONLY = "-d";
 
+  /** As {@link #DATA_ONLY}, for every client but a Python program with the shared key. Earlier hosts see its end. */
+  @ApiStatus.Internal
+  public static final String DECLARED_ONLY = "-s" + DATA_ONLY;
+
   private static final Caller ANONYMOUS = new Caller(null, "", Call.NOT_REPEATED, 0);
 
   /**
@@ -48,6 +52,12 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static boolean takesOnlyData(String session) {
     return session == null || session.endsWith(DATA_ONLY);
+  }
+
+  /** Whether that client may see only what the type of a result declares. @param session null for none */
+  @ApiStatus.Internal
+  public static boolean seesOnlyDeclared(String session) {
+    return session == null || session.endsWith(DECLARED_ONLY);
   }
 
   /** A caller without a session. */

@@ -1,6 +1,7 @@
 package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public interface Campaign {
 
   Future<Void> withdraw(int mail);
 
+  @Internal(false)
   Future<Void> bounced(HoldfastException error);
 
   interface Post {

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
@@ -9,6 +10,7 @@ import java.util.Map;
 /** A member's dues. The amounts change from euros to cents, but keep their names and types. */
 @SharedType("dues")
 public interface Dues {
+  @Internal(false)
   Future<Void> due(long amount);
 
   /** Leaves a call of each kind, provided that {@code dues/away} is unavailable. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -73,8 +74,10 @@ class MethodRefsTest {
   }
 
   interface Noting {
+    @Internal(false)
     Future<String> none() throws IOException;
 
+    @Internal(false)
     Future<String> one(String a);
   }
 
@@ -82,24 +85,31 @@ class MethodRefsTest {
   public interface Desk extends Noting {
     Future<Void> run();
 
+    @Internal(false)
     Future<String> two(String a, long b);
 
+    @Internal(false)
     Future<String> three(String a, long b, Integer c);
 
+    @Internal(false)
     Future<String> four(String a, long b, Integer c, String d);
 
     Future<String> five(String a, long b, Integer c, String d, String e);
 
     Future<String> six(String a, long b, Integer c, String d, String e, String f);
 
+    @Internal(false)
     Future<String> number(long a, String b);
 
+    @Internal(false)
     Future<Slip> slip(Slip slip);
 
+    @Internal(false)
     Future<Void> oneWay(OneWay value);
 
     Future<Void> decline();
 
+    @Internal(false)
     Future<String> failed(HoldfastException error, String tag);
 
     default Future<String> twice() {
@@ -250,6 +260,17 @@ class MethodRefsTest {
     assertThat(run(step).cause()).isNull();
     kit.restart().advance(SECOND);
     return kit.state(Notes.class).orElseThrow().all();
+  }
+
+  @Test
+  void anOperationThatClientsCanCallIsNoContinuationUnlessItsMarkSaysSo() {
+    List<Consumer<DeskActor>> slips = List.of(
+        desk -> desk.request(Desk.class, "2", Desk::none).then(Desk::run),
+        desk -> desk.request(Desk.class, "2", Desk::none).orElse(Desk::run),
+        desk -> desk.task(Till.class, Till::isOpen).then(Desk::run),
+        desk -> desk.task(Till.class, Till::isOpen).orElse(Desk::run));
+    assertThat(slips).allSatisfy(slip -> assertThat(run(slip).cause()).hasMessageContaining("@Internal(false)"));
+    assertThat(kit.actor().one("a").cause()).isNull();
   }
 
   private static Named<Consumer<DeskActor>> way(String name, Consumer<DeskActor> step) {

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
+import io.holdfast.model.Internal;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
@@ -276,6 +277,7 @@ class SecondVersionTest {
     interface Post {
       Future<Void> post();
 
+      @Internal(false)
       Future<Void> sent(String from, String to);
     }
 
@@ -319,6 +321,7 @@ class SecondVersionTest {
     interface Post {
       Future<Void> post();
 
+      @Internal(false)
       @Formerly("sent")
       Future<Void> delivered(String to, String from);
     }

@@ -222,9 +222,10 @@ class StatesComeBackTest {
   }
 
   @Test
-  void anArgumentOrResultOfASubclassArrivesAsItsDeclaredClass() {
+  void aResultOfASubclassArrivesAsItsDeclaredClassAndAnArgumentIsRefused() {
     Kennel kennel = ActorKit.<Kennel>of(KennelActor.class, "1").actor();
-    assertThat(kennel.swap(new Dog()).result()).extracting(pet -> pet.name).containsExactly("rex");
+    assertThatThrownBy(() -> kennel.swap(new Dog())).hasMessageContaining("Dog.tricks");
+    assertThat(kennel.swap(new Pet()).result()).extracting(pet -> pet.name).containsExactly("rex");
     assertThat(kennel.first().result()).isExactlyInstanceOf(Pet.class);
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.value.DictValue;
@@ -43,8 +44,10 @@ class UnreadableResultsTest {
 
     Future<Slip> print();
 
+    @Internal(false)
     Future<Void> printed(Slip slip);
 
+    @Internal(false)
     Future<Void> failed(HoldfastException error, String way);
   }
 

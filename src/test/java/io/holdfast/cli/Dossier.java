@@ -5,6 +5,7 @@ import io.holdfast.actor.Entries;
 import io.holdfast.actor.RetryAfter;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Formerly;
+import io.holdfast.model.Internal;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -41,6 +42,7 @@ public abstract class Dossier extends Actor<Dossier.Fee> {
   public interface FirstDossier {
     Future<String> fill(String label);
 
+    @Internal(false)
     Future<String> note(String text);
 
     @Operation(reads = true)

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.model.Internal;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ public interface Patient {
   /** Writes to another patient by a request, whose answer has the former text. */
   Future<Void> writeTo(String other, String text);
 
+  @Internal(false)
   Future<Void> leave();
 
   @Operation(reads = true)

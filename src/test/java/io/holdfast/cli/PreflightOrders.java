@@ -5,6 +5,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
 import io.holdfast.model.ChangesTo;
 import io.holdfast.model.Formerly;
+import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
@@ -45,6 +46,7 @@ public final class PreflightOrders {
 
     Future<Void> pay();
 
+    @Internal(false)
     Future<Void> charged(String receipt);
 
     Future<Void> move(String from, String to);
@@ -154,6 +156,7 @@ public final class PreflightOrders {
 
   @SharedType("order")
   public interface Careless {
+    @Internal(false)
     Future<Void> charged(long receipt);
 
     Future<Void> move(String to, String from);

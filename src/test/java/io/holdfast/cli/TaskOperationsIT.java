@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.Actor;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
+import io.holdfast.model.Internal;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -52,6 +53,7 @@ class TaskOperationsIT {
 
     Future<Void> approve();
 
+    @Internal(false)
     Future<Void> paid();
 
     /** Lets this till and the other ask each other at the same moment. */

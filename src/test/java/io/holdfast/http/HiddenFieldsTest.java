@@ -8,7 +8,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.SharedType;
 import io.holdfast.object.Failures;
 import io.vertx.core.Future;
@@ -59,7 +61,7 @@ class HiddenFieldsTest extends HttpHost {
   }
 
   static final class LoginRefused extends RuntimeException {
-    final String password = SECRET;
+    public final String password = SECRET;
 
     LoginRefused() {
       super("refused");
@@ -119,10 +121,18 @@ class HiddenFieldsTest extends HttpHost {
     }
   }
 
+  public static class Directory {
+    public PublicPerson person() {
+      return new WholePerson();
+    }
+  }
+
   @BeforeAll
   void deploy() {
     await(vertx().deployVerticle(Actors.of(HidingActor.class)));
     await(vertx().deployVerticle(Actors.of(CrowdActor.class)));
+    await(vertx().deployVerticle(SharedVerticle.ofPlain("directory", new Directory())));
+    await(vertx().deployVerticle(SharedVerticle.perKey("branch", Directory.class, key -> new Directory())));
   }
 
   @Test
@@ -139,6 +149,19 @@ class HiddenFieldsTest extends HttpHost {
     }
     assertThat(program().post(PROFILE + "all?tagged=true", "").toString()).startsWith("200 ")
         .doesNotContain("\"password\"", SECRET);
+  }
+
+  @Test
+  void norDoesAPlainClassOrACallWithoutHttp() {
+    for (String path : List.of("objects/directory/person", "actors/branch/1/person",
+        "actors/branch/1/person?tagged=true")) {
+      assertThat(program().post("/api/" + path, "")).hasToString("200 {\"result\":{\"name\":\"ann\"}}");
+    }
+    SharedObjects objects = await(SharedObjects.connect(vertx()));
+    Map.of("directory", "person", "branch/1", "person", "crowd/1", "people", "hiding/1", "all")
+        .forEach((name, operation) -> assertThat(await(objects.call(name, operation))).asString().contains("ann")
+            .doesNotContain("password"));
+    await(objects.close());
   }
 
   @Test

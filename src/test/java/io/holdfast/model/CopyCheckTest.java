@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.binding.beans.HiddenProperties;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.value.DictValue;
 import io.vertx.core.buffer.Buffer;
@@ -251,7 +252,7 @@ class CopyCheckTest {
   @ParameterizedTest
   @MethodSource("whole")
   void whatComesBackIsStored(Record state) {
-    assertThat(store(state).parts()).isEqualTo(JavaValues.toValue(state));
+    assertThat(store(state).parts()).isEqualTo(HiddenProperties.whileStoring(() -> JavaValues.toValue(state)));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.io.Serializable;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Point;
 
-/** Classes that were not written for Holdfast come back from a queue as they went in, or their user is told. */
+/** Classes that were not written for Holdfast come back from a queue as they went in, or their sender is refused. */
 class OrdinaryClassesTest {
   @Closing
   private static URLClassLoader named;
@@ -143,14 +144,25 @@ class OrdinaryClassesTest {
     public List<Worker> members = new ArrayList<>();
   }
 
+  public static class Temp extends Worker {
+  }
+
+  private static void assertRefused(Class<?> declared, Object item, String... words) {
+    TypeModel queue = TypeModel.of(SharedQueue.class, declared);
+    for (int repeat = 0; repeat < 2; repeat++) {
+      assertThatIllegalArgumentException().isThrownBy(() -> put(queue, item)).withMessageContainingAll(words)
+          .withMessageNotContaining("sesame");
+    }
+  }
+
   @Test
-  void aSubclassIsReportedOnceWithTheFieldsThatItLoses() {
-    throughQueue(Worker.class, new Worker());
+  void aSubclassIsRefusedWithTheFieldsThatItWouldLose() {
+    throughQueue(Worker.class, new Worker() { });
     throughQueue(Boss.class, new Boss());
-    assertThat(warnings()).isEmpty();
-    throughQueue(Worker.class, new Boss());
-    throughQueue(Worker.class, new Boss());
-    assertThat(warnings()).singleElement().asString().contains(Worker.class.getName(), "Boss.bonus");
+    assertRefused(Worker.class, new Boss(), Worker.class.getName(), "Boss.bonus", "@JsonTypeInfo");
+    assertRefused(Worker.class, new Temp(), Worker.class.getName(), Temp.class.getName());
+    assertRefused(List.class, new Hits(), "Hits.total");
+    assertRefused(Map.class, new Facets(), "Facets.query");
   }
 
   @Test
@@ -158,8 +170,7 @@ class OrdinaryClassesTest {
     Department department = new Department();
     throughQueue(Department.class, department);
     department.members.add(new Intern());
-    throughQueue(Department.class, department);
-    assertThat(warnings()).singleElement().asString().contains("Intern.school");
+    assertRefused(Department.class, department, "Intern.school");
   }
 
   public static class Login {
@@ -169,18 +180,35 @@ class OrdinaryClassesTest {
   }
 
   @Test
-  void aFieldWithoutAGetterIsReportedOnceHoweverLateItIsSet() {
+  void aFieldWithoutAGetterIsRefusedHoweverLateItIsSet() {
     TypeModel queue = TypeModel.of(SharedQueue.class, Login.class);
     Login login = new Login();
     for (; login.attempts < 300; login.attempts++) {
       put(queue, login);
     }
-    assertThat(warnings()).isEmpty();
-    for (String password : List.of("sesame", "open sesame")) {
-      login.password = password;
-      put(queue, login);
+    login.password = "sesame";
+    assertRefused(Login.class, login, "Login.password", "getter", "transient");
+    assertRefused(Object.class, login, "Login.password");
+  }
+
+  public static class Bid implements Serializable {
+    private static final long serialVersionUID = 1;
+    public final String bidder;
+    private final long cents;
+
+    Bid(String bidder) {
+      this.bidder = bidder;
+      cents = System.nanoTime() | 1;
     }
-    assertThat(warnings()).singleElement().asString().contains("Login.password", "getter").doesNotContain("sesame");
+
+    Bid() {
+      this("Ann");
+    }
+  }
+
+  @Test
+  void soIsAFinalFieldThatAnotherConstructorMayHaveSet() {
+    assertRefused(Bid.class, new Bid("Bob"), "Bid.cents");
   }
 
   public static class Letter {
@@ -197,8 +225,7 @@ class OrdinaryClassesTest {
   void theCheckCallsNoMethodThatAConversionWouldNotCall() {
     Letter letter = new Letter();
     letter.sender = "Ann";
-    throughQueue(Letter.class, letter);
-    assertThat(warnings()).singleElement().asString().contains("Letter.sender");
+    assertRefused(Letter.class, letter, "Letter.sender");
     assertThat(Letter.sent).isZero();
   }
 
@@ -231,7 +258,7 @@ class OrdinaryClassesTest {
   }
 
   @Test
-  void aFieldThatTheConstructorDerivesIsNotReported() {
+  void aFieldThatTheConstructorDerivesIsNotRefused() {
     put(TypeModel.of(SharedQueue.class, Squared.class), new Squared(3));
     assertThat(Squared.made).isOne();
     assertThat(warnings()).isEmpty();
@@ -277,13 +304,21 @@ class OrdinaryClassesTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"fine, [LateFine.surcharge]", "hits, [Hits.total]", "facets, [Facets.query]", "card, [Card.pin]"})
-  void aHostThatOnlyWritesAResultReportsItsLostFields(String method, String fields) throws Throwable {
+  private static Value resultOf(String method) throws Throwable {
     OperationModel operation = TypeModel.ofPlainClass("library", Library.class, Set.of()).operation(method);
-    for (int i = 0; i < 2; i++) {
-      operation.resultValue(operation.run(new Library(), Arguments.none()));
-    }
-    assertThat(warnings()).singleElement().asString().contains(fields);
+    return operation.resultValue(operation.run(new Library(), Arguments.none()));
+  }
+
+  @Test
+  void aResultLacksWhatItsDeclaredClassLacksAndTheLogSaysSoOnce() throws Throwable {
+    assertThat(List.of(resultOf("fine"), resultOf("fine"))).containsOnly(DictValue.of("amount", 100));
+    assertThat(warnings()).singleElement().asString().contains("[LateFine.surcharge]");
+    assertThat(resultOf("facets")).isEqualTo(Value.list(DictValue.of(), DictValue.of("a", 1, "b", 2)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hits, [Hits.total]", "card, [Card.pin]"})
+  void aResultIsRefusedIfItWouldLoseAFieldOfItsDeclaredClass(String method, String fields) {
+    assertThatIllegalArgumentException().isThrownBy(() -> resultOf(method)).withMessageContaining(fields);
   }
 }

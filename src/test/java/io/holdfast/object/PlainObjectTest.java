@@ -207,7 +207,7 @@ class PlainObjectTest {
 
   @Test
   void aClassWithATypeVariableTakesAndGivesAnything() {
-    ObjectKit box = ObjectKit.ofPlain(new Box<>());
+    ObjectKit box = ObjectKit.ofPlain(new Box<Object>() { });
     Value person = DictValue.of("name", "Ann", "scores", Value.list(Value.of(1), Value.of(0.5)));
     assertThat(box.callAnonymously("swap", person).result()).isEqualTo(Value.none());
     assertThat(box.callAnonymously("swap", Value.tuple(Value.of(1))).result()).isEqualTo(person);

@@ -161,7 +161,8 @@ public final class JavaActorClass implements ActorClass {
   private static void requireMarksInInterface(Class<?> implementation, TypeModel model) {
     for (Method method : implementation.getMethods()) {
       OperationModel operation = model.find(Names.snakeCase(method.getName()));
-      if (method.isAnnotationPresent(Internal.class) && operation != null && !operation.isInternal()) {
+      Internal mark = method.getAnnotation(Internal.class);
+      if (mark != null && mark.value() && operation != null && !operation.isInternal()) {
         throw new IllegalArgumentException(implementation.getName() + "." + method.getName() + " is marked @Internal "
             + "in the class, where that has no effect; mark it in " + model.declaration().getName());
       }

@@ -17,6 +17,7 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -71,8 +72,12 @@ final class KeyedCall {
     }
     ReadPolicy reader = new ReadPolicy(ReadFor.KEPT_ANSWER,
         () -> versions().map(each -> each.getValue().result()).toList());
-    return Future.succeededFuture(Optional.of(new Replay(first.result() == null ? null
-        : ShownResults.forCall(call, first.result(), form -> reader.read(form, declared.result())), first.failure())));
+    // A Java class has left out what it does not declare before its answer was kept.
+    boolean isOfWorker = home.actorClass().fingerprint() == null;
+    Value result = first.result() != null && isOfWorker && ShownResults.areNarrowed(call)
+        ? ShownResults.narrowed(first.result(), declared.result(), Encoder.Undeclared.HIDDEN) : first.result();
+    return Future.succeededFuture(Optional.of(new Replay(result == null ? null
+        : ShownResults.forCall(call, result, form -> reader.read(form, declared.result())), first.failure())));
   }
 
   private boolean isReplaced(long code) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.actor.store.Continuation;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Internal;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ParameterNames;
@@ -47,7 +48,7 @@ public final class Continuations {
    *
    * @param own the type of the actor
    * @param outcome for the first parameter; null if the operation does not take it
-   * @throws BadArguments if the function is no reference to an operation that can take these arguments
+   * @throws BadArguments if the function is no reference to a marked operation that can take these arguments
    */
   public static Continuation of(TypeModel own, Type outcome, Serializable function, Object... further) {
     AtomicReference<Known> cache = KNOWN.get(function.getClass());
@@ -62,7 +63,10 @@ public final class Continuations {
     int slot = outcome == null ? -1 : 0;
     TypedCall call = new TypedCall(own, operation, MethodRefs.asDeclared(own, operation, slot + 1, further));
     Continuation made = new Continuation(operation.name(), others(call, slot), slot < 0 ? Value.none() : Value.of(0));
-    if (known == null && cache != null) {
+    if (!operation.method().isAnnotationPresent(Internal.class)) {
+      throw new BadArguments("clients can call " + own.name() + "." + operation.name() + ", and so fake the outcome "
+          + "that it continues. Mark it @Internal in its interface, or @Internal(false) if they may call it");
+    } else if (known == null && cache != null) {
       cache.set(new Known(own, outcome, further.length == 0 ? made : null));
     }
     return made;

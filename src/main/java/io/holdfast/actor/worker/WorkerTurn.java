@@ -48,6 +48,9 @@ import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.system.Backoff;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.ActorPlan;
@@ -339,7 +342,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
         Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
         Optional.of(entries), Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(),
-        Optional.of(true), Optional.of(true).filter(yes -> ShownResults.areWanted(call)),
+        Optional.of(true), Optional.of(true).filter(yes -> ShownResults.areWanted(call) || isNarrowed()),
         Optional.of(true).filter(yes -> home.queuedTurns() >= LEAST_BACKLOG));
   }
 
@@ -422,11 +425,19 @@ final class WorkerTurn implements ActorCode.CodeTurn {
             new Unavailable(call + " did not run: " + unfit));
       }
       outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
+      Value whole = (Value) outcome.result();
+      Value sent = !isNarrowed() ? whole : ShownResults.narrowed(whole, home.actorClass().schema()
+          .map(schema -> schema.call(activation.operation().name())).map(CallSchema::result).orElse(Type.ANYTHING),
+          Encoder.Undeclared.HIDDEN);
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
-      result.tryComplete((Value) outcome.result());
+      result.tryComplete(sent);
     } catch (RuntimeException refused) {
       result.tryFail(refused);
     }
+  }
+
+  private boolean isNarrowed() {
+    return activation.cause() == Activation.Cause.CLIENT && ShownResults.areNarrowed(call);
   }
 
   /** A rollback has ended since the attempt began. Or one has begun, whose search may have missed this new actor. */

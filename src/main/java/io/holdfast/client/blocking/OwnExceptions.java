@@ -92,7 +92,7 @@ final class OwnExceptions {
         return failure;
       } else if (isTrue(best) || constructed != null) {
         warn(failure, type, loss);
-        return warnUnlessLoggable((isTrue(best) ? best : constructed).causedBy(failure));
+        return (isTrue(best) ? best : constructed).causedBy(failure);
       }
     }
     if (allowed.stream().anyMatch(each -> names.contains(each.getName()))) {
@@ -133,22 +133,12 @@ final class OwnExceptions {
     return copy != null && copy.missing().isEmpty();
   }
 
-  /** Programs catch its class, so it is thrown all the same. */
-  private Throwable warnUnlessLoggable(Throwable copy) {
-    String type = copy.getClass().getName();
-    if (!ExceptionCopy.canBeLogged(copy) && warnings.size() < MOST && warnings.add(type)) {
-      log.warn("A shared object has thrown {}, and logging its copy fails, because a transient field is null there. "
-          + "Let its toString() accept that", type);
-    }
-    return copy;
-  }
-
   private void warn(Failed failure, Class<?> thrown, String loss) {
     if (loss != null && ExceptionClasses.isName(failure.type()) && warnings.size() < MOST
         && warnings.add(failure.type())) {
       log.warn("A shared object has thrown {}, but {}. The proxy throws {} with what has arrived. A true copy needs "
-          + "the class on both sides, fields that are transient or hold at most "
-          + "4 KB of plain data that no annotation masks, and a toString() that works without the transient ones",
+          + "the class on both sides, a getter of its name for each field that callers read, at most "
+          + "4 KB of plain data that no annotation masks, and a toString() that works without the other fields",
           failure.type(), loss, thrown.getName());
     }
   }

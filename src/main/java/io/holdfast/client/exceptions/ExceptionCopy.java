@@ -18,15 +18,19 @@ import org.jetbrains.annotations.ApiStatus;
 public record ExceptionCopy(Throwable made, List<String> missing) {
   private static final String MESSAGE = "its message";
 
-  /** Uses the constructor that takes a message, or nothing. Null if the class has neither. */
+  /** Uses the constructor that takes a message, or nothing. Null without either, or if the copy cannot be logged. */
   public static ExceptionCopy constructed(Class<?> type, Failed failure, boolean keepsNull) {
     ExceptionCopy copy = of(failure, keepsNull, message -> construct(type, message));
-    return copy != null ? copy : of(failure, false, message -> construct(type));
+    return loggable(copy != null ? copy : of(failure, false, message -> construct(type)));
   }
 
-  /** Runs no constructor of a user's class. Null if that is impossible. */
+  /** Runs no constructor of a user's class. Null if that is impossible, or if the copy cannot be logged. */
   public static ExceptionCopy allocated(Class<?> type, Failed failure, boolean keepsNull) {
-    return of(failure, keepsNull, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure)));
+    return loggable(of(failure, keepsNull, message -> ExceptionFields.of(type).allocate(message, fieldsOf(failure))));
+  }
+
+  static ExceptionCopy loggable(ExceptionCopy copy) {
+    return copy != null && canBeLogged(copy.made) ? copy : null;
   }
 
   /** A class may put words around the text that it is given, and the failure's message has those already. */
@@ -70,9 +74,10 @@ public record ExceptionCopy(Throwable made, List<String> missing) {
   }
 
   /** Calls what loggers and wrapping exceptions call. A class may override these, and use a field that is not sent. */
-  public static boolean canBeLogged(Throwable made) {
+  private static boolean canBeLogged(Throwable made) {
     try {
       made.toString();
+      made.getMessage();
       made.getLocalizedMessage();
       made.getCause();
       made.getStackTrace();

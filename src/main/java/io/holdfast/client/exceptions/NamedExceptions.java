@@ -94,11 +94,11 @@ public final class NamedExceptions {
       ExceptionCopy copy = copy(type, failure);
       if (copy == null) {
         warn(name, "no copy of it works without the fields that are not sent, so callers get a superclass or Failed. "
-            + "Let its getMessage() and toString() use only fields with plain data");
+            + "Let its getMessage() and toString() use only public fields and getters with plain data");
         continue;
       } else if (!copy.missing().isEmpty()) {
-        warn(name, "its copy lacks " + String.join(", ", copy.missing()) + ". Only fields with up to 4 KB of plain "
-            + "data are sent; mark others transient");
+        warn(name, "its copy lacks " + String.join(", ", copy.missing()) + ". Only public fields and those with a "
+            + "getter of their name are sent, with up to 4 KB of plain data; mark others transient");
       }
       return copy.causedBy(failure);
     }
@@ -123,21 +123,17 @@ public final class NamedExceptions {
 
   /** The most complete copy that can be logged; null if there is none. */
   private ExceptionCopy copy(Class<?> type, Failed failure) {
-    ExceptionCopy withStatus = usable(SpringStatus.copy(type, failure));
+    ExceptionCopy withStatus = ExceptionCopy.loggable(SpringStatus.copy(type, failure));
     if (withStatus != null) {
       return withStatus;
     }
-    ExceptionCopy constructed = named.containsKey(type) ? usable(ExceptionCopy.constructed(type, failure, true)) : null;
+    ExceptionCopy constructed = named.containsKey(type) ? ExceptionCopy.constructed(type, failure, true) : null;
     if (constructed != null && constructed.missing().isEmpty()) {
       return constructed;
     }
-    ExceptionCopy allocated = usable(ExceptionCopy.allocated(type, failure, true));
+    ExceptionCopy allocated = ExceptionCopy.allocated(type, failure, true);
     return allocated == null || constructed != null && constructed.missing().size() <= allocated.missing().size()
         ? constructed : allocated;
-  }
-
-  private static ExceptionCopy usable(ExceptionCopy copy) {
-    return copy != null && ExceptionCopy.canBeLogged(copy.made()) ? copy : null;
   }
 
   private void warn(String type, String problem) {

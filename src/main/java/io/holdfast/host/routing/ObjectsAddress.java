@@ -8,6 +8,7 @@ import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectVerticle;
@@ -188,7 +189,8 @@ public final class ObjectsAddress {
     Long lease = body.getLong("lease");
     switch (operation) {
       case "open":
-        Session opened = sessions.open(lease == null ? DEFAULT_LEASE_MS : lease, "", ClientInfo.NONE, true, renewal);
+        Session opened = sessions.open(lease == null ? DEFAULT_LEASE_MS : lease, "", ClientInfo.NONE,
+            Caller.DECLARED_ONLY, renewal);
         sessions.detach(opened, renewal);
         return opened.kept().map(kept -> new JsonObject().put("session", opened.id()).put("lease", opened.leaseMs())
             .put("secret", Base64.getEncoder().encodeToString(opened.secret())).put("address", ownSessions));

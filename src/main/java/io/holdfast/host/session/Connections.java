@@ -88,15 +88,15 @@ public final class Connections {
 
   /** As above. @param user only that user may resume the session; empty if the client used the shared key */
   public Session open(long leaseMs, String user, ClientInfo client, Attachment attachment) {
-    return open(leaseMs, user, client, false, attachment);
+    return open(leaseMs, user, client, "", attachment);
   }
 
-  /** As above. @param takesOnlyData see {@link Caller#DATA_ONLY} */
-  public Session open(long leaseMs, String user, ClientInfo client, boolean takesOnlyData, Attachment attachment) {
+  /** As above. @param ending of its id: empty, {@link Caller#DATA_ONLY} or {@link Caller#DECLARED_ONLY} */
+  public Session open(long leaseMs, String user, ClientInfo client, String ending, Attachment attachment) {
     if (leaseMs < 0 || leaseMs > longestLeaseMs) {
       throw new BadArguments("the lease of a session must be 0 to " + longestLeaseMs + " ms, not " + leaseMs);
     }
-    String id = messenger.nodeId() + "/" + ids.get() + (takesOnlyData ? Caller.DATA_ONLY : "");
+    String id = messenger.nodeId() + "/" + ids.get() + ending;
     Promise<Void> kept = Promise.promise();
     Session session = new Session(new SessionOpened(id, secrets.get(), leaseMs, user), client, attachment,
         leaseMs == 0 ? Future.succeededFuture() : kept.future(), clock);

@@ -10,6 +10,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.model.binding.beans.BeanConversion;
 import io.holdfast.model.binding.beans.CopyWatch;
 import io.holdfast.model.binding.beans.DataObjectConversion;
+import io.holdfast.model.binding.beans.ProgramModules;
 import io.holdfast.model.binding.records.AnnotatedRecord;
 import io.holdfast.model.binding.records.ImmutableRecord;
 import io.holdfast.model.binding.records.MarkedRecord;
@@ -33,6 +34,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -162,6 +164,10 @@ public final class Conversions {
       JavaType[] parts = type.findTypeParameters(Map.Entry.class);
       return new PairConversion(raw, of(part(parts, 0)), of(part(parts, 1)));
     }
+    if (ProgramModules.decide(type)) {
+      hasBeans = true;
+      return ProgramModules.conversionOf(type, use.reads);
+    }
     if (raw.isEnum()) {
       return EnumConversion.of(raw);
     }
@@ -184,6 +190,7 @@ public final class Conversions {
   public Conversion container(JavaType type, Function<JavaType, Conversion> ofKeys,
       Function<JavaType, Conversion> contents) {
     Class<?> raw = type.getRawClass();
+    Consumer<Object> watch = container -> CopyWatch.writtenItems(container, raw);
     if (raw == Optional.class) {
       return optional(contents.apply(type.containedTypeOrUnknown(0)));
     }
@@ -197,12 +204,12 @@ public final class Conversions {
       Conversion items = contents.apply(part(parts, 1));
       Conversion map = CollectionConversions.map(type, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)),
-          CopyWatch::writtenItems);
+          watch);
       return isForState() ? CollectionConversions.reusingMap(map, keys, items) : map;
     }
     if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
       Conversion items = contents.apply(part(type.findTypeParameters(Iterable.class), 0));
-      Conversion all = CollectionConversions.collection(type, items, use.reads, CopyWatch::writtenItems);
+      Conversion all = CollectionConversions.collection(type, items, use.reads, watch);
       return isForState() && raw != Iterable.class && !Set.class.isAssignableFrom(raw)
           ? new ReusingList(all, raw, items) : all;
     }
@@ -268,6 +275,10 @@ public final class Conversions {
 
   /** The conversion of a record that is never null. */
   public Conversion record(JavaType type) {
+    if (ProgramModules.decide(type)) {
+      throw new IllegalArgumentException("a Jackson module cannot give its form to " + type.getRawClass().getName()
+          + ", because it is a whole state or a record of a sealed interface; annotate the record instead");
+    }
     RecordShape plain = new RecordShape(type, this);
     if (!JacksonMarks.areOn(type.getRawClass())) {
       return MarkedRecord.ifMarked(type.getRawClass(), plain);

@@ -30,18 +30,21 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The fields that a class of exceptions adds to {@link Throwable}. The object's side sends those that hold plain data,
- * and a proxy makes a copy with them. Immutable.
+ * The fields that a class of exceptions adds to {@link Throwable}. The object's side sends the plain data that public
+ * fields and their getters show, and a proxy makes a copy with it. Immutable.
  */
 @ApiStatus.Internal
 public final class ExceptionFields {
@@ -57,6 +60,11 @@ public final class ExceptionFields {
       "java.net.URISyntaxException", List.of("Input", "Reason", "Index"),
       "java.nio.file.InvalidPathException", List.of("Input", "Reason", "Index"),
       "java.nio.file.FileSystemException", List.of("File", "OtherFile", "Reason"));
+  /** The getters of libraries that are not named after their fields. */
+  private static final Map<String, String> ODD_GETTERS = Map.of(
+      "org.springframework.web.ErrorResponseException.status", "StatusCode",
+      "org.springframework.web.ErrorResponseException.messageDetailCode", "DetailMessageCode",
+      "org.springframework.web.ErrorResponseException.messageDetailArguments", "DetailMessageArguments");
   private static final Set<Class<?>> HARMLESS = Set.of(JsonProperty.class, JsonGetter.class, JsonAlias.class,
       JsonIgnore.class, JsonInclude.class, JsonFormat.class, JsonDeserialize.class);
   private static final ClassValue<ExceptionFields> OF_CLASS = new PerClass<>(ExceptionFields::new);
@@ -64,6 +72,7 @@ public final class ExceptionFields {
   private final Class<?> type;
   private final Class<?> base;
   private final Map<String, Field> fields = new LinkedHashMap<>();
+  private final Map<Field, Method> shownBy = new HashMap<>();
   private final Map<String, Method> getters = new LinkedHashMap<>();
   private final List<String> unreachable = new ArrayList<>();
   private final List<Field> withheld = new ArrayList<>();
@@ -79,17 +88,44 @@ public final class ExceptionFields {
     base = owner;
     OF_JDK.get(base.getName()).stream().filter(name -> !name.equals(MESSAGE))
         .forEach(name -> getters.put(Names.snakeCase(name), gettersOf(base, name).findFirst().orElseThrow()));
+    boolean hasOtherGetter = hasGetterWithoutField(declared);
     for (Field each : declared) {
       String name = Names.snakeCase(each.getName());
+      Method getter = getterOf(each);
       if (Modifier.isStatic(each.getModifiers()) || each.isSynthetic()) {
         continue;
       } else if (isWithheld(each)) {
         withheld.add(each);
+      } else if (getter == null && !Modifier.isPublic(each.getModifiers())) {
+        withheld.add(each);
+        if (hasOtherGetter) { // which may read it, and would give 0 in the copy
+          unreachable.add(name);
+        }
       } else if (mayBeMasked(each) || !each.trySetAccessible() || getters.containsKey(name)
           || fields.putIfAbsent(name, each) != null) {
         unreachable.add(name);
+      } else if (!Modifier.isPublic(each.getModifiers())) {
+        shownBy.put(each, getter);
       }
     }
+  }
+
+  /** Null if it has none. Those of Throwable do not count, because a field may have the name of one by chance. */
+  private Method getterOf(Field field) {
+    String property = ODD_GETTERS.getOrDefault(field.getDeclaringClass().getName() + "." + field.getName(),
+        field.getName());
+    return gettersOf(type, property).filter(each -> !Modifier.isStatic(each.getModifiers())
+        && each.getReturnType() != void.class && !each.getDeclaringClass().isAssignableFrom(Throwable.class)
+        && each.trySetAccessible()).min(Comparator.comparing(Method::getName)).orElse(null);
+  }
+
+  private boolean hasGetterWithoutField(List<Field> declared) {
+    Set<String> known = Stream.concat(Stream.of(base.getMethods()),
+        declared.stream().map(this::getterOf).filter(Objects::nonNull)).map(Method::getName)
+        .collect(Collectors.toSet());
+    return Stream.of(type.getMethods()).anyMatch(each -> each.getParameterCount() == 0 && !each.isDefault()
+        && !Modifier.isStatic(each.getModifiers()) && each.getName().matches("(get|is)[A-Z].*")
+        && !known.contains(each.getName()));
   }
 
   public static ExceptionFields of(Class<?> type) {
@@ -144,12 +180,18 @@ public final class ExceptionFields {
       ExceptionFields its = of(thrown.getClass());
       its.getters.forEach((name, getter) -> PlainData.read(() -> getter.invoke(thrown))
           .ifPresent(value -> all.put(Value.of(name), value)));
-      its.fields.forEach((name, field) -> PlainData.read(() -> field.get(thrown))
+      its.fields.forEach((name, field) -> PlainData.read(() -> its.read(field, thrown))
           .ifPresent(value -> all.put(Value.of(name), value)));
     } catch (RuntimeException | LinkageError needsMissingClass) {
       return null;
     }
     return PlainAttributes.of(new DictValue(all)).orElse(null);
+  }
+
+  /** A getter may mask its field. */
+  private Object read(Field field, Throwable thrown) throws ReflectiveOperationException {
+    Method getter = shownBy.get(field);
+    return getter == null ? field.get(thrown) : getter.invoke(thrown);
   }
 
   // ---------------------------------------------------------------- at the caller

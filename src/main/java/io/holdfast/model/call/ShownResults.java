@@ -2,14 +2,16 @@ package io.holdfast.model.call;
 
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.function.UnaryOperator;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Results in two forms. Only a worker can run the serializers of its classes, so for a caller over HTTP it adds what
- * the declared type shows of an instance. The instance stays, because Python may repeat the call with its key.
+ * Results in two forms. Only a worker can run the serializers of its classes, so it adds what the declared type
+ * shows of an instance. For a call over HTTP the instance stays, because Python may repeat the call with its key.
  */
 @ApiStatus.Internal
 public final class ShownResults {
@@ -27,6 +29,18 @@ public final class ShownResults {
 
   public static boolean areWanted(Call call) {
     return WANTED.equals(call.caller().holder());
+  }
+
+  /** Whether this call of a client gets one form, with only what its type declares. */
+  public static boolean areNarrowed(Call call) {
+    return !areWanted(call) && Caller.seesOnlyDeclared(call.caller().session());
+  }
+
+  /** Returns what the type shows. The whole form is preferred if it hides nothing: its caller can send that back. */
+  public static Value narrowed(Value result, Type declared, Encoder.Undeclared undeclared) {
+    Value whole = whole(result);
+    Value shown = Encoder.tagged(whole, declared, undeclared);
+    return shown == whole || whole == result ? shown : Encoder.tagged(shown(result), declared, undeclared);
   }
 
   /** Returns the form for HTTP, or the result itself if it has one form. */

@@ -7,12 +7,13 @@ import io.holdfast.model.reference.ReferenceForms;
 import io.holdfast.model.reference.RemoteTypes;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,23 +21,24 @@ import org.slf4j.LoggerFactory;
 /**
  * The type arguments that an instance of a generic class takes from its first typed proxy. They then apply to every
  * caller, and never change, because a key that was stored as a Long is not found as an Integer. For the same reason,
- * the instance takes none after it has been given an erased argument. Thread-safe.
+ * the instance takes none after it has been given an erased argument. Until it has types, a generic class refuses the
+ * arguments whose class would be a guess. The JDK's containers mostly reveal their types by their contents.
+ * Thread-safe.
  */
 @ApiStatus.Internal
 public final class CallersTypes {
   private static final Logger log = LoggerFactory.getLogger(CallersTypes.class);
 
   private final JavaType type;
-  private final Set<Method> storing = ConcurrentHashMap.newKeySet();
+  private final boolean needsTypes;
   private volatile String closedBecause; // null while a proxy can give types
   private volatile boolean isSettled;
   private volatile ItemTypes taken;
-  private volatile boolean mayWarn;
 
   /** Without an instance, the class has several objects, or one that outlives what this host remembers. */
   CallersTypes(JavaType type, boolean hasInstance) {
     this.type = type;
-    mayWarn = type.getRawClass().getTypeParameters().length > 0 && !RemoteTypes.isOfJdk(type.getRawClass());
+    needsTypes = type.getRawClass().getTypeParameters().length > 0 && !RemoteTypes.isOfJdk(type.getRawClass());
     closedBecause = hasInstance ? null : "only an instance that is deployed as it is takes them from a proxy";
   }
 
@@ -52,9 +54,6 @@ public final class CallersTypes {
   /** Returns a form whose erased parameters follow the types that are taken later. */
   MethodForm applyTo(MethodForm form) {
     Type[] declared = form.method().getGenericParameterTypes();
-    if (Stream.of(declared).anyMatch(TypeArguments::areIn)) {
-      storing.add(form.method());
-    }
     return form.taking(IntStream.range(0, declared.length).mapToObj(i -> ItemTypes.isErased(declared[i])
         && ReferenceForms.listenerOf(form.parameters().get(i)) == null ? following(form, i) : form.parameters().get(i))
         .toList());
@@ -62,10 +61,12 @@ public final class CallersTypes {
 
   private Conversion following(MethodForm form, int index) {
     Conversion erased = form.parameters().get(index);
+    boolean mayBeStored = TypeArguments.areIn(form.method().getGenericParameterTypes()[index]);
+    boolean isMap = Map.class.isAssignableFrom(form.method().getParameterTypes()[index]);
     AtomicReference<Conversion> typed = new AtomicReference<>();
     return Conversion.of(erased.expects(), given -> {
       if (taken == null) {
-        return watched(erased.toJava(given), form.method());
+        return untyped(erased.toJava(given), isMap, mayBeStored);
       } else if (typed.get() == null) {
         typed.set(taken.conversionOf(form, index));
       }
@@ -73,15 +74,26 @@ public final class CallersTypes {
     }, erased::toValue);
   }
 
-  /** A Long does not equal an Integer. The JDK's containers mostly reveal their types by their contents. */
-  private Object watched(Object argument, Method method) {
-    if (mayWarn && (argument instanceof Long || argument instanceof Double || argument instanceof Map)) {
-      mayWarn = false;
-      log.warn("{} of a shared {} gets a {}, because nobody has named the type arguments. That may not equal what the "
-          + "object holds. Name the types with SharedVerticle.typeArguments, or in a subclass", method.getName(),
-          type.getRawClass().getName(), argument instanceof Map ? "Map" : argument.getClass().getSimpleName());
+  private Object untyped(Object argument, boolean isMap, boolean mayBeStored) {
+    // A parameter such as Map<K, V> or Map<String, V> says that it is a map.
+    if (needsTypes && (argument instanceof Map<?, ?> map && isMap
+        ? isGuessed(map.keySet()) || isGuessed(map.values()) : isGuessed(argument))) {
+      throw new IllegalArgumentException("nobody has named the type arguments of " + type.getRawClass().getName()
+          + (closedBecause == null ? "" : " (a proxy cannot, because " + closedBecause + ")")
+          + ", so a number or a dict may not equal what the object holds. Name them with "
+          + "SharedVerticle.typeArguments, or in a subclass; Object takes any value");
+    } else if (mayBeStored && !isSettled && closedBecause == null) {
+      settle(null);
     }
     return argument;
+  }
+
+  /** A Long does not equal an Integer, nor a Map a record. */
+  private static boolean isGuessed(Object argument) {
+    Iterable<?> items = argument instanceof Object[] array ? Arrays.asList(array)
+        : argument instanceof Iterable<?> all ? all : List.of();
+    return argument instanceof Long || argument instanceof Double || argument instanceof Map
+        || StreamSupport.stream(items.spliterator(), false).anyMatch(CallersTypes::isGuessed);
   }
 
   /**
@@ -90,7 +102,7 @@ public final class CallersTypes {
    * @param text the type arguments that it carries; null for none
    */
   public void note(Method called, String text) {
-    if (!isSettled && (text != null || closedBecause == null && storing.contains(called))) {
+    if (!isSettled && text != null) {
       settle(text);
     }
   }
@@ -100,12 +112,12 @@ public final class CallersTypes {
       closedBecause = "an earlier caller has passed arguments without these types";
     } else if (!isSettled) {
       if (closedBecause == null) {
-        taken = new ItemTypes(type, TypeArguments.read(type, text, () -> closedBecause = "a caller can name only the "
-            + "JDK's value classes, and only for the type parameters of the class or its interfaces"), true);
+        JavaType named = TypeArguments.read(type, text, () -> closedBecause = "a caller can name only the "
+            + "JDK's value classes, and only for the type parameters of the class or its interfaces");
+        taken = needsTypes && closedBecause != null ? null : new ItemTypes(type, named, true);
       }
       isSettled = true;
-      mayWarn = false;
-      if (closedBecause != null) {
+      if (closedBecause != null && !needsTypes) {
         log.warn("A shared {} ignores type arguments of a proxy, because {}. Its methods get a Long, a Map and so on "
             + "instead, which may not equal what it holds. Name the types with SharedVerticle.typeArguments, or in a "
             + "subclass", type.getRawClass().getName(), closedBecause);

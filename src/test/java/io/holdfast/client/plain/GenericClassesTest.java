@@ -76,7 +76,7 @@ class GenericClassesTest extends WithHost {
     Cache<Integer, String> local = CacheBuilder.newBuilder().build();
     local.put(1, "one");
     String name = share(way.around(local));
-    call(name, "get_if_present", 5);
+    call(name, "get_if_present", "five");
     Cache<Integer, String> cache = objects.blocking().existing(Cache.class, name, Integer.class, String.class);
     assertThat(cache.getIfPresent(1)).isEqualTo("one");
     cache.put(1, "uno");
@@ -109,17 +109,27 @@ class GenericClassesTest extends WithHost {
   }
 
   @Test
-  void theLogSaysOnceThatANumberHasNoDeclaredType() {
-    String cache = share(CacheBuilder.newBuilder().build());
-    try (LogLines log = new LogLines(CallersTypes.class)) {
-      call(share(new ArrayList<>()), "add", 1);
-      call(cache, "get_if_present", "one");
-      assertThat(log.messages()).isEmpty();
-      call(cache, "get_if_present", 1);
-      assertThat(log.messages()).singleElement().asString().contains("getIfPresent", "a Long", "typeArguments");
-      call(cache, "put", 1, "one");
-      assertThat(log.messages()).hasSize(1);
+  void anArgumentWhoseClassWouldBeAGuessIsRefusedUntilTheTypesAreNamed() {
+    Cache<Integer, String> local = CacheBuilder.newBuilder().build();
+    local.put(1, "one");
+    String cache = share(local);
+    call(share(new ArrayList<>()), "add", 1);
+    assertThat(call(cache, "get_if_present", "one")).isNull();
+    for (Object key : List.of(1, 0.5, Map.of("row", 1), List.of(1))) {
+      assertThatThrownBy(() -> call(cache, "get_if_present", key)).isInstanceOf(BadArguments.class)
+          .hasMessageContaining("typeArguments");
+      assertThatThrownBy(() -> call(cache, "put", key, "uno")).isInstanceOf(BadArguments.class);
     }
+    Cache<Integer, String> typed = objects.blocking().existing(Cache.class, cache, Integer.class, String.class);
+    assertThat(List.of(typed.getIfPresent(1), call(cache, "get_if_present", 1))).containsOnly("one");
+  }
+
+  @Test
+  void aDeploymentMayDeclareThatAClassTakesAnything() {
+    Slot<Object> slot = new Slot<>();
+    await(vertx().deployVerticle(SharedVerticle.ofPlain("any", slot).typeArguments(Slot.class, Object.class)));
+    call("any", "fill", 1);
+    assertThat(slot.content).isEqualTo(1L);
   }
 
   @Test
@@ -178,9 +188,9 @@ class GenericClassesTest extends WithHost {
     for (String type : List.of(Seat.class.getName(), "java.util.List<", "", ";;",
         "java.util.Map<java.lang.String,java.lang.Integer>" + ";".repeat(1_000))) {
       Slot<Object> slot = new Slot<>();
-      await(objects.call(share(slot), "fill", Arguments.positional(DictValue.of("row", 1))
-          .withTypeArguments("View;T=" + type)));
-      assertThat(slot.content).isEqualTo(Map.of("row", 1L));
+      assertThatThrownBy(() -> await(objects.call(share(slot), "fill", Arguments.positional(DictValue.of("row", 1))
+          .withTypeArguments("View;T=" + type)))).hasMessageContaining("typeArguments");
+      assertThat(slot.content).isNull();
     }
   }
 }

@@ -284,10 +284,7 @@ class LazyResultsTest extends WithHost {
         .hasMessageNotContaining("getters");
     assertThatThrownBy(() -> call(name, "sequence")).hasMessageContaining("toList()")
         .hasMessageNotContaining("getters");
-    try (LogLines log = new LogLines("io.holdfast.model.binding.CopyWatch")) {
-      call(name, "of_guava");
-      assertThat(log.messages()).singleElement().asString().contains("SettableFuture", "CompletionStage");
-    }
+    assertThatThrownBy(() -> call(name, "of_guava")).hasMessageContainingAll("SettableFuture", "CompletionStage");
   }
 
   @Test

@@ -59,7 +59,7 @@ class NamedExceptionsTest extends WithHost {
   }
 
   static final class NotFound extends ShopException {
-    final long id;
+    public final long id;
 
     NotFound(long id) {
       super("no order " + id);
@@ -68,7 +68,7 @@ class NamedExceptionsTest extends WithHost {
   }
 
   static final class Burdened extends ShopException {
-    final Object load = Thread.currentThread();
+    public final Object load = Thread.currentThread();
 
     Burdened() {
       super("heavy");
@@ -76,7 +76,7 @@ class NamedExceptionsTest extends WithHost {
   }
 
   static final class Gone extends ResponseStatusException {
-    final int days = Integer.parseInt("3");
+    public final int days = Integer.parseInt("3");
 
     Gone() {
       super(HttpStatus.GONE);

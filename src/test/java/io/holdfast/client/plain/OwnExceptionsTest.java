@@ -34,6 +34,7 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ class OwnExceptionsTest extends WithHost {
   private static final AtomicBoolean STRANGER_HAS_RUN = new AtomicBoolean();
 
   public static class Refused extends Exception {
-    final int code;
+    public final int code;
 
     Refused(String message) {
       this(500, message);
@@ -68,10 +69,10 @@ class OwnExceptionsTest extends WithHost {
   }
 
   static final class Moved extends Refused {
-    final Mirror newPlace;
-    final transient String token = "secret";
+    public final Mirror newPlace;
+    public final transient String token = "secret";
     @JsonIgnore
-    final String pin = "secret";
+    public final String pin = "secret";
 
     Moved(Mirror newPlace) {
       super(301, "moved");
@@ -85,7 +86,7 @@ class OwnExceptionsTest extends WithHost {
   }
 
   static final class Burdened extends Refused {
-    final Object load;
+    public final Object load;
 
     Burdened(Object load) {
       super(413, "heavy");
@@ -161,17 +162,17 @@ class OwnExceptionsTest extends WithHost {
   @JsonIgnoreProperties("card")
   static final class Declined extends Refused implements Discreet {
     @JsonProperty("card")
-    final String number = "secret";
-    final String session = "secret";
-    final Password password = new Password("secret");
+    public final String number = "secret";
+    public final String session = "secret";
+    public final Password password = new Password("secret");
     @Secret
-    final String token = "secret";
+    public final String token = "secret";
     @JsonIgnoreProperties("site")
-    final Mirror mirror = new Mirror("secret", List.of());
+    public final Mirror mirror = new Mirror("secret", List.of());
     @JsonSerialize(using = NullSerializer.class)
-    final String masked = "secret";
+    public final String masked = "secret";
     @JsonProperty("why")
-    final String reason = "expired";
+    public final String reason = "expired";
 
     Declined() {
       super(402, "declined");
@@ -180,7 +181,7 @@ class OwnExceptionsTest extends WithHost {
 
   @JsonIncludeProperties("code")
   static final class Terse extends Refused {
-    final String pin = "secret";
+    public final String pin = "secret";
 
     Terse() {
       super(403, "no");
@@ -196,6 +197,50 @@ class OwnExceptionsTest extends WithHost {
           .isEqualTo(DictValue.of("code", 403));
       assertThat(log.messages()).singleElement().asString().contains("Declined", "lacks token, mirror, masked.");
     }
+  }
+
+  public static final class Rejected extends Refused {
+    private final String apiKey = String.valueOf("secret");
+    final String token = String.valueOf("secret");
+    private final String card = String.valueOf("secret 4242");
+    private final int attempts = Integer.parseInt("3");
+
+    Rejected() {
+      super(401, "rejected");
+    }
+
+    public String getCard() {
+      return card.substring(card.length() - 4);
+    }
+
+    public int attempts() {
+      return attempts;
+    }
+  }
+
+  @Test
+  void onlyPublicFieldsAndGettersAreSent() {
+    Rejected copy = copyOf(new Rejected(), Rejected.class);
+    assertThat(((Failed) copy.getCause()).attributes())
+        .isEqualTo(DictValue.of("card", "4242", "attempts", 3, "code", 401));
+    assertThat(Arrays.asList(copy.apiKey, copy.getCard(), copy.attempts())).containsExactly(null, "4242", 3);
+  }
+
+  static final class Renamed extends Refused {
+    private final int hiddenDays = Integer.parseInt("3");
+
+    Renamed() {
+      super(410, "gone");
+    }
+
+    public int getDays() {
+      return hiddenDays;
+    }
+  }
+
+  @Test
+  void aCopyWhoseGetterMayReadAnUnsentFieldIsNotThrown() {
+    assertThatThrownBy(throwing(new Renamed())::open).isExactlyInstanceOf(Refused.class);
   }
 
   @Test
@@ -254,7 +299,7 @@ class OwnExceptionsTest extends WithHost {
   }
 
   public static final class Overdrawn extends Exception {
-    final int amount;
+    public final int amount;
 
     Overdrawn(int amount) {
       super("overdrawn");
@@ -306,13 +351,40 @@ class OwnExceptionsTest extends WithHost {
     }
   }
 
+  public static class Unpaid extends IOException {
+    private final transient Supplier<String> debtor;
+
+    Unpaid(String message) {
+      this(() -> message.equals("ann") ? message : null);
+    }
+
+    Unpaid(Supplier<String> debtor) {
+      this.debtor = debtor;
+    }
+
+    @Override
+    public String getMessage() {
+      return debtor.get().concat(" has not paid");
+    }
+  }
+
+  public interface Invoice {
+    void open() throws Unpaid;
+  }
+
   @Test
-  void aCancellationAndACopyThatCannotBeLoggedKeepTheirClasses() {
+  void aDeclaredClassWhoseMessageFailsInTheCopyArrivesAsFailed() {
+    Invoice invoice = objects.blocking().existing(Invoice.class, share(FailingGateway.with(new Unpaid("ann"))));
+    assertThatThrownBy(invoice::open).isInstanceOf(Failed.class).hasMessage("ann has not paid");
+  }
+
+  @Test
+  void aCancellationKeepsItsClassAndACopyThatCannotBeLoggedIsItsSuperclass() {
     String cancels = share(FailingGateway.with(new CancellationException("no")));
     List<Gateway> gateways = Stream.of(cancels, share(FailingGateway.with(new Unloggable())))
         .<Gateway>map(name -> objects.blocking().existing(Gateway.class, name)).toList();
     assertThat(gateways.stream().<Class<?>>map(gateway -> catchThrowable(gateway::open).getClass()))
-        .containsExactly(CancellationException.class, Unloggable.class);
+        .containsExactly(CancellationException.class, IllegalStateException.class);
     assertThatThrownBy(objects.blocking().existing(Errand.class, cancels)::open)
         .isInstanceOf(CancellationException.class);
   }

@@ -5,6 +5,7 @@ import io.holdfast.actor.MethodRef.Call0;
 import io.holdfast.actor.MethodRef.Call1;
 import io.holdfast.actor.MethodRef.Request0;
 import io.holdfast.actor.MethodRef.Request1;
+import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -168,6 +169,7 @@ final class Parcels {
 
     Future<Void> orderByName(String name, String operation);
 
+    @Internal(false)
     Future<Void> heard(String answer);
   }
 

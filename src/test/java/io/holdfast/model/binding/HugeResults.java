@@ -97,8 +97,8 @@ public class HugeResults {
 
   static class Burdened extends RuntimeException {
     private static final long serialVersionUID = 1;
-    final int code = 7;
-    Object part;
+    public final int code = 7;
+    public Object part;
   }
 
   /** A child. */

@@ -13,7 +13,6 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.KeptHost;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerClass;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.TestHost;
@@ -212,10 +211,8 @@ class ResultLimitTest extends HostPerClass {
     for (Object sequence : List.of(Stream.generate(() -> 1), Stream.generate(() -> 1).iterator())) {
       assertThatThrownBy(() -> JavaValues.toValue(Optional.of(sequence))).hasMessageContaining("use a List");
     }
-    try (LogLines log = new LogLines("io.holdfast.model.binding.CopyWatch")) {
-      JavaValues.toValue(Optional.of(Flux.just(1).repeat()));
-      assertThat(log.messages()).singleElement().asString().contains("nobody subscribes");
-    }
+    assertThatThrownBy(() -> JavaValues.toValue(Optional.of(Flux.just(1).repeat())))
+        .hasMessageContaining("nobody subscribes");
   }
 
   @Test

@@ -280,12 +280,13 @@ public final class BeanConversion implements Conversion {
       return Value.none();
     }
     Object bean = LazyEntities.unwrap(object);
-    Value value = ObjectIds.occurIn(bean.getClass()) ? ObjectIds.write(bean, chosen -> write(chosen, bean))
+    return isWatched && !LazyEntities.isProxy(bean.getClass())
+        ? CopyWatch.written(bean, type.getRawClass(), this::write) : write(bean);
+  }
+
+  private Value write(Object bean) {
+    return ObjectIds.occurIn(bean.getClass()) ? ObjectIds.write(bean, chosen -> write(chosen, bean))
         : write(mapper, bean);
-    if (isWatched && !LazyEntities.isProxy(bean.getClass())) {
-      CopyWatch.written(bean, type.getRawClass());
-    }
-    return value;
   }
 
   private Value write(ObjectMapper chosen, Object object) {

@@ -3,33 +3,41 @@ package io.holdfast.model.binding.beans;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ClassFields.OneField;
 import io.holdfast.model.binding.JacksonMarks;
 import io.holdfast.model.binding.OneWarning;
+import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.checks.CollectionRules;
 import io.holdfast.model.binding.checks.CopyCheck;
 import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once if the objects of a class lose data when they are read as their declared class. Thread-safe.
+ * Refuses an object that would lose data when it is read as its declared class. Only a result or an event may be of a
+ * subclass: what that adds is not declared, and so stays in the object. Thread-safe.
  *
  * <p>It only reads fields. A trial copy would know more, but a constructor may have effects, such as drawing a number.
  */
@@ -40,43 +48,81 @@ public final class CopyWatch {
   private static final ClassValue<Map<Class<?>, CopyWatch>> WATCHES = new PerClass<>(type -> new ConcurrentHashMap<>());
 
   private final Class<?> type;
-  private final AtomicBoolean isOver = new AtomicBoolean();
-  private List<OneField> unsent = List.of();
+  private final Class<?> declared;
+  private final AtomicBoolean hasLogged = new AtomicBoolean();
+  private String pending; // why no object of the class can be sent
+  private List<OneField> unsent = List.of(); // fields of the declared class
+  private List<OneField> added = List.of(); // fields of the subclass
+  private boolean isSubclass;
+  private Predicate<Value> isUndeclared; // of the keys of a subclass; null if they cannot be told apart
 
   private CopyWatch(Class<?> type, Class<?> declared) {
     this.type = type;
+    this.declared = declared;
     try {
-      String pending = PendingWork.whyNotSent(type);
       if (isContainer()) {
-        unsent = besideItems(type);
+        inspectContainer();
         warnOfIgnoredAnnotation();
-      } else if (pending != null) {
-        warn("does", pending);
-      } else if (BeanReading.mayBeData(declared)) {
-        inspect(declared);
+      } else {
+        pending = PendingWork.isOwnPublisher(type) ? null : PendingWork.whyNotSent(type);
+        if (pending == null && BeanReading.mayBeData(declared)) {
+          inspectBean();
+        }
       }
-    } catch (RuntimeException | LinkageError namesMissingClass) { // such as one of an optional library
-      isOver.set(true);
+    } catch (RuntimeException | LinkageError namesMissingClass) {
+      // Such as one of an optional library. What was found until then still counts.
     }
   }
 
   /** Looks at a collection or map that is being sent. Only its items arrive, whichever class is declared. */
-  public static void writtenItems(Object container) {
-    written(container, Object.class);
+  public static void writtenItems(Object container, Class<?> declared) {
+    CopyWatch watch = of(container, declared);
+    if (watch != null) {
+      watch.requireUnset(watch.unsent, container);
+      if (!ResultLimit.isConverting()) {
+        watch.requireUnset(watch.added, container);
+      }
+    }
   }
 
-  /** Looks at a bean that is being sent. */
-  static void written(Object object, Class<?> declared) {
+  /** Returns what is sent of a bean. @param writer gives the value of the bean's own class */
+  static Value written(Object bean, Class<?> declared, Function<Object, Value> writer) {
+    CopyWatch watch = of(bean, declared);
+    return watch == null ? writer.apply(bean) : watch.write(bean, writer);
+  }
+
+  /** Null for a class of the JDK, and in a state, which has a stricter check of its own. */
+  private static CopyWatch of(Object object, Class<?> declared) {
     Class<?> type = object.getClass();
-    if (type.getClassLoader() == null) {
-      return;
+    if (type.getClassLoader() == null || HiddenProperties.isStoring()) {
+      return null;
     }
     Map<Class<?>, CopyWatch> watches = WATCHES.get(type);
     CopyWatch watch = watches.get(declared);
-    if (watch != null && (watch.unsent.isEmpty() || watch.isOver.get()) || HiddenProperties.isStoring()) {
-      return; // a state has a stricter check of its own
+    return watch != null ? watch : watches.computeIfAbsent(declared, same -> new CopyWatch(type, declared));
+  }
+
+  private Value write(Object bean, Function<Object, Value> writer) {
+    boolean mayLeaveOut = isUndeclared != null && ResultLimit.isConverting();
+    if (pending != null) {
+      throw refusal(pending);
+    } else if (isSubclass && !mayLeaveOut) {
+      throw refusal(asDeclared());
     }
-    (watch != null ? watch : watches.computeIfAbsent(declared, same -> new CopyWatch(type, declared))).check(object);
+    requireUnset(unsent, bean);
+    Value whole = writer.apply(bean);
+    if (!mayLeaveOut || !(whole instanceof DictValue dict)) {
+      return whole;
+    } else if (!added.isEmpty() && hasLogged.compareAndSet(false, true)) {
+      log.warn("A result or an event has a {}, but {}.", type.getName(), asDeclared());
+    }
+    Map<Value, Value> shown = new LinkedHashMap<>(dict.entries());
+    return shown.keySet().removeIf(isUndeclared) ? new DictValue(shown) : whole;
+  }
+
+  private String asDeclared() {
+    return "it is read as a " + declared.getName() + (added.isEmpty() ? "" : ", without the fields " + added)
+        + ". Declare the exact class, or use @JsonTypeInfo or a sealed interface of records";
   }
 
   /** Stored values have all items, so these annotations cannot apply. */
@@ -110,36 +156,59 @@ public final class CopyWatch {
             .anyMatch(each -> each.getName().equalsIgnoreCase("get" + field.getName())));
   }
 
-  private void inspect(Class<?> declared) {
-    JavaType read = BeanConversion.MAPPER.constructType(declared);
+  private void inspectContainer() {
+    Map<Boolean, List<OneField>> byDeclared = besideItems(type).stream()
+        .collect(Collectors.partitioningBy(this::isDeclared));
+    unsent = byDeclared.get(true);
+    // The collections of libraries, such as those of Hibernate, have getters for their own bookkeeping.
+    added = CollectionRules.isExtended(type) ? byDeclared.get(false) : List.of();
+  }
+
+  private boolean isDeclared(OneField field) {
+    return field.field().getDeclaringClass().isAssignableFrom(declared);
+  }
+
+  private void inspectBean() {
     boolean isDataObject = DataObjectConversion.isOne(declared);
-    if (type != declared && !BeanReading.choosesItsClass(read)) {
-      List<OneField> added = ClassFields.of(type).stream()
-          .filter(field -> !field.isMarked() && !field.field().getDeclaringClass().isAssignableFrom(declared)).toList();
-      if (!added.isEmpty() || !type.isAnonymousClass()) {
-        warn("does", "it is read as a " + declared.getName() + (added.isEmpty() ? "" : ", without the fields " + added)
-            + ". Declare the exact class, or use @JsonTypeInfo or a sealed interface of records");
-      }
-    } else if (!isDataObject && BeanReading.hasConstructor(BeanConversion.MAPPER.constructType(type), false)) {
-      unsent = BeanReading.unrestoredFields(type).stream().filter(field -> !isDerived(field.field())).toList();
+    Class<?> read = BeanReading.choosesItsClass(BeanConversion.MAPPER.constructType(declared)) ? type : declared;
+    if (type != read) {
+      added = ClassFields.of(type).stream().filter(field -> !field.isMarked() && !isDeclared(field)).toList();
+      isSubclass = !added.isEmpty() || !type.isAnonymousClass();
+      isUndeclared = isDataObject ? null : undeclaredKeys();
+    }
+    if (!isDataObject && BeanReading.hasConstructor(BeanConversion.MAPPER.constructType(read), false)) {
+      unsent = BeanReading.unrestoredFields(read).stream().filter(field -> !isDerived(field.field(), read)).toList();
     }
   }
 
-  /** The only constructor also makes the copy, and sets such a field again. */
-  private boolean isDerived(Field field) {
-    return Modifier.isFinal(field.getModifiers()) && type.getDeclaredConstructors().length == 1
-        && ObjectContents.isScalar(field.getType());
+  /** An annotation such as {@code @JsonAnyGetter} gives the declared class keys that are none of its properties. */
+  private Predicate<Value> undeclaredKeys() {
+    Set<Value> shown = keysOf(declared);
+    Set<Value> own = keysOf(type);
+    boolean isOpen = JacksonMarks.areInOrAbove(declared);
+    return key -> !shown.contains(key) && (!isOpen || own.contains(key));
   }
 
-  private void check(Object object) {
-    for (OneField field : unsent) {
+  private static Set<Value> keysOf(Class<?> bean) {
+    return WrittenProperty.allOf(BeanConversion.MAPPER.getSerializationConfig()
+        .introspect(BeanConversion.MAPPER.constructType(bean))).stream()
+        .<Value>map(property -> Value.of(property.name())).collect(Collectors.toSet());
+  }
+
+  /** The only constructor also makes the copy, and sets such a field again, or Kotlin's {@code by lazy}. */
+  private static boolean isDerived(Field field, Class<?> read) {
+    return field.getType().getName().equals("kotlin.Lazy") || Modifier.isFinal(field.getModifiers())
+        && read.getDeclaredConstructors().length == 1 && ObjectContents.isScalar(field.getType());
+  }
+
+  private void requireUnset(List<OneField> fields, Object object) {
+    for (OneField field : fields) {
       if (holdsData(field, field.of(object))) {
-        List<OneField> lost = unsent.stream().filter(each -> holdsData(each, each.of(object))).toList();
-        warn("may", (isContainer()
-            ? "only its items are sent, without the fields " + lost + ". Put both into a record"
+        List<OneField> lost = fields.stream().filter(each -> holdsData(each, each.of(object))).toList();
+        throw refusal((isContainer()
+            ? "only its items are sent, without the fields " + lost + ". Put both into a record, or copy the items"
             : "no property restores the fields " + lost + ". Give each a getter of its name, or use a record")
-            + "; mark a cache or a constant transient");
-        return;
+            + "; mark a cache, a constant or a secret transient or @JsonIgnore");
       }
     }
   }
@@ -169,9 +238,7 @@ public final class CopyWatch {
   }
 
   /** It never quotes data. */
-  private void warn(String certainty, String loss) {
-    if (isOver.compareAndSet(false, true)) {
-      log.warn("An object of {} {} not come back as it was sent: {}.", type.getName(), certainty, loss);
-    }
+  private IllegalArgumentException refusal(String loss) {
+    return new IllegalArgumentException("an object of " + type.getName() + " would not arrive as it is: " + loss);
   }
 }

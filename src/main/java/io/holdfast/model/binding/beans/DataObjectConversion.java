@@ -130,11 +130,11 @@ public final class DataObjectConversion implements Conversion {
 
   @Override
   public Value toValue(Object object) {
-    if (object == null) {
-      return Value.none();
-    }
+    return object == null ? Value.none() : CopyWatch.written(object, type.getRawClass(), this::write);
+  }
+
+  private Value write(Object object) {
     AsBean bean = asBean();
-    CopyWatch.written(object, type.getRawClass());
     Value properties = bean.writer == null ? DictValue.of() : bean.writer.toValue(object);
     if (bean.isWhole || !(properties instanceof DictValue shown)
         || bean.reader != null && RecordForm.current().hasOnlyGetters() != ContainerUse.expectsOtherForm(object)) {

@@ -195,10 +195,9 @@ public final class HiddenProperties {
             return without(whole.toValue(object), isTagged);
           }
           Object entity = LazyEntities.unwrap(object);
-          if (isWatched && !LazyEntities.isProxy(entity.getClass())) {
-            CopyWatch.written(entity, type.getRawClass());
-          }
-          return writers.computeIfAbsent(entity.getClass(), this::writerOf).apply(entity);
+          Function<Object, Value> writer = writers.computeIfAbsent(entity.getClass(), this::writerOf);
+          return isWatched && !LazyEntities.isProxy(entity.getClass())
+              ? CopyWatch.written(entity, type.getRawClass(), writer) : writer.apply(entity);
         });
   }
 

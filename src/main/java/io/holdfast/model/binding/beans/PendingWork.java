@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 final class PendingWork {
   private static final String OF_PUBLISHER =
       "nobody subscribes to a publisher inside another value. Return the publisher itself, or a List";
+  /** The getters of these classes show how they work, and never their data. */
+  private static final Pattern OF_LIBRARY = Pattern.compile("(java|reactor|io\\.smallrye|io\\.reactivex)\\..*");
   /** By the name of a supertype, so that Holdfast needs none of the libraries. */
   private static final List<Map.Entry<Pattern, String>> REASONS = List.of(
       reason("org\\.reactivestreams\\.Publisher|java\\.util\\.concurrent\\.Flow\\$Publisher"
@@ -26,8 +28,11 @@ final class PendingWork {
     return Map.entry(Pattern.compile(supertypes), text);
   }
 
-  static boolean isPublisher(Class<?> type) {
-    return OF_PUBLISHER.equals(whyNotSent(type));
+  /** Whether it is a publisher whose getters may show data. */
+  static boolean isOwnPublisher(Class<?> type) {
+    return OF_PUBLISHER.equals(whyNotSent(type)) && ClassUtil.findRawSuperTypes(type, null, true).stream()
+        .filter(each -> each == type || !each.isInterface() && each != Record.class)
+        .noneMatch(each -> OF_LIBRARY.matcher(each.getName()).matches());
   }
 
   /** Returns why the data does not arrive, and what to do; null for any other type. */

@@ -1,21 +1,15 @@
 package io.holdfast.model.binding.beans;
 
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.OneWarning;
 import io.holdfast.system.PerClass;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Recognises the publishers that are data, too: a user's class with getters. */
 @ApiStatus.Internal
 public final class PublishingBeans {
-  /** The getters of these classes show how they work, and never their data. */
-  private static final Pattern OF_LIBRARY = Pattern.compile("(java|reactor|io\\.smallrye|io\\.reactivex)\\..*");
   private static final ClassValue<Boolean> IS_ONE = new PerClass<>(type -> {
-    if (!PendingWork.isPublisher(type) || ClassUtil.findRawSuperTypes(type, null, true).stream()
-        .filter(each -> each == type || !each.isInterface() && each != Record.class)
-        .anyMatch(each -> OF_LIBRARY.matcher(each.getName()).matches())) {
+    if (!PendingWork.isOwnPublisher(type)) {
       return false;
     }
     try {
