@@ -1150,11 +1150,6 @@ class Server(managers.Server):
 
     def create(self, connection: object, typeid: str, /, *args: object, **named: object) -> tuple:
         ident, exposed = super().create(connection, typeid, *args, **named)
-        if getattr(self.registry[typeid][1], "and_public", False):
-            made, allowed, _ = self.id_to_obj[ident]
-            with contextlib.suppress(Exception):  # of a property
-                exposed = tuple(dict.fromkeys((*exposed, *managers.public_methods(made))))
-            allowed.update(exposed)
         made, allowed, _ = self.id_to_obj[ident]
         operations = operations_of(typeid, made, exposed)
         allowed.update(operations)
@@ -1385,7 +1380,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1388, r'''
+_MODULES["holdfast_worker.offers"] = 1383, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1469,7 +1464,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1472, r'''
+_MODULES["holdfast_worker.option_files"] = 1467, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1544,7 +1539,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1547, r'''
+_MODULES["holdfast_worker.pickles"] = 1542, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1713,7 +1708,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1716, r'''
+_MODULES["holdfast_worker.pools"] = 1711, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1837,7 +1832,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1840, r'''
+_MODULES["holdfast_worker.proxies"] = 1835, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1954,7 +1949,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1957, r'''
+_MODULES["holdfast_worker.readiness"] = 1952, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -2014,7 +2009,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2017, r'''
+_MODULES["holdfast_worker.stops"] = 2012, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2053,7 +2048,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2056, r'''
+_MODULES["holdfast_worker.supervisor"] = 2051, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2179,7 +2174,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2182, r'''
+_MODULES["holdfast_worker.tasks"] = 2177, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2356,7 +2351,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2359, r'''
+_MODULES["holdfast_worker.threads"] = 2354, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2407,7 +2402,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2410, r'''
+_MODULES["holdfast_worker.turns"] = 2405, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2635,7 +2630,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2638, r'''
+_MODULES["holdfast_worker.waits"] = 2633, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2762,7 +2757,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2765, r'''
+_MODULES["holdfast_worker.backoff"] = 2760, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
