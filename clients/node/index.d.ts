@@ -412,8 +412,7 @@ export interface Holder {
 export interface Exclusive extends Holder {
   /**
    * Acquires the lock, or one permit, runs the function and releases it. Rejects with NotOwner if the lock was lost
-   * meanwhile. Tasks that run at the same time need a proxy each of an rlock or a condition: its holder can acquire it
-   * again.
+   * meanwhile. Blocks exclude each other. Only code inside the block can acquire an rlock or a condition again.
    */
   using<T>(work: (hold: Hold) => T | Promise<T>): Promise<T>;
 }
@@ -558,6 +557,8 @@ export class Opaque {
   private constructor();
   /** The text of a Literal, such as '19.90'. For any other value, its JSON. */
   toString(): string;
+  /** The text of a Literal. For any other value, its tagged form. */
+  toJSON(): string | object;
 }
 
 /** A decimal, a date, a time of day, a duration or a UUID. `String(value)` is its text. */

@@ -116,7 +116,10 @@ class _Held(_Owned):
 
     def acquire(self, blocking: bool = True, timeout: Optional[Time] = None) -> bool:
         """Waits until the caller has it. Returns false if the timeout is over first."""
-        return self._call(*self._acquiring(patience_of(blocking, timeout)))
+        wait = patience_of(blocking, timeout)
+        if wait == 0 and blocking and in_seconds(timeout or 0) < 0 and isinstance(self, (Lock, RLock, Condition)):
+            raise ValueError("timeout value must be a non-negative number, or -1 for ever")
+        return self._call(*self._acquiring(wait))
 
     def _acquiring(self, wait: Optional[int]) -> Tuple[Any, ...]:
         return ("acquire",) if wait is None else ("acquire", wait)

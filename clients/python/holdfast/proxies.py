@@ -395,8 +395,8 @@ class Queue(operations.QueueOperations[V], natives.Queue[V]):
         wait = wait_of(block, timeout)
         return self._call("get") if wait is None else self._call("get", wait)
 
-    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = 600, backoff: Span = 1, max_backoff: Span = 300,
-                timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
+    def consume(self, *, lease: Span = 30, time_limit: Optional[Span] = None, backoff: Span = 1,
+                max_backoff: Span = 300, timeout: Optional[Span] = None, stop_on_sigterm: bool = True) -> Consumer[V]:
         """The loop of a consumer: `for job in jobs.consume():`, and in it `with job:`.
         A job that fails or exceeds `time_limit` goes back with a delay, which doubles from `backoff` to `max_backoff`.
         The loop ends at SIGTERM, when the queue is shut down and empty, or when no job has come for `timeout`."""

@@ -40,6 +40,7 @@ class Shop(holdfast.Actor, type=TYPE):
     def note(self, what: str, text: str):
         raise holdfast.Unavailable("not yet")
 
+    @holdfast.internal(False)
     def failed(self, what: str, text: str, error: Exception): ...
 """
 CHANGED_CALLS = """
@@ -56,6 +57,7 @@ class Shop(holdfast.Actor, type=TYPE):
     def noted(self, text: str, what: str):
         self.send(TYPE).put("%s: %s" % (what, text))
 
+    @holdfast.internal(False)
     def failed(self, error: Exception, text: str, what: str):
         self.noted(text, what)
 """

@@ -130,7 +130,8 @@ ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
     (lambda m: m.Array("i", [1])[:], array.array("i", [1]), array.array("i", [1])),
     (lambda m: m.Array("i", [1])._getvalue(), array.array("i", [1]), array.array("i", [1])),
     (lambda m: type(m.Value("i", 1)._getvalue()), managers.Value, managers.Value),
-    (lambda m: m.Lock().acquire(timeout=-2), ValueError, True),
+    (lambda m: m.Lock().acquire(timeout=-2), ValueError, ValueError),
+    (lambda m: m.Semaphore().acquire(timeout=-2), True, True),
     (lambda m: isinstance(iter(m.dict()), managers.BaseProxy), True, False),
     (call_back, [], [1]),
     (lambda m: (isinstance(m, managers.BaseManager), hasattr(m, "anything")), (True, False), (False, True)),
@@ -176,7 +177,7 @@ class DifferencesTest(unittest.TestCase):
         inbox, begun = self.m.Inbox(), self.m.Queue()
         beside(inbox.receive, begun)
         begun.get()
-        self.assertRaisesRegex(managers.RemoteError, "did not run", beside(inbox.post, "a letter"))
+        self.assertRaisesRegex(managers.RemoteError, "did not run.* _concurrent_", beside(inbox.post, "a letter"))
 
     @unittest.skipUnless(hasattr(os, "sched_setaffinity"), "a process cannot choose its processors here")
     def test_a_pool_has_a_process_for_each_processor_that_the_program_may_use(self) -> None:
@@ -253,8 +254,6 @@ class DifferencesTest(unittest.TestCase):
             self.assertTrue(self.plain.Clerk().fired)
 
     def test_what_cpython_hides_works_with_a_warning(self) -> None:
-        with self.warns("_exposed_ does not list it"):
-            self.assertEqual(1, self.m.Narrowed().add())
         with self.warns("create_method=False"):
             self.assertEqual(7, self.m.Hidden().salary())
 

@@ -17,6 +17,7 @@ class Dues(holdfast.Actor, type="dues", version=1):
     amount: int = 0
     months: holdfast.Entries[str, int]
 
+    @holdfast.internal(False)
     def due(self, amount: int) -> None:
         assert self.key != "left"
         self.amount += amount

@@ -244,6 +244,7 @@ class ObjectsTest(unittest.TestCase):
 
     def test_a_slow_reader_of_a_busy_topic_follows_the_advice_of_the_gap(self):
         news = self.m.Topic(history=1)
+        news.drop_unread(True)
         news.subscribe("me")
         news.publish_many([1, 2])
         self.assertRaisesRegex(holdfast.Gap, "repeat the call with skip_lost", next, news.follow("me"))
@@ -256,6 +257,7 @@ class ObjectsTest(unittest.TestCase):
         async def follow():
             async with aio.Manager(HOST, KEY) as m:
                 topic = await m.Topic(history=1)
+                await topic.drop_unread(True)
                 await topic.subscribe("me")
                 await topic.publish_many([1, 2])
                 return [each async for each in topic.follow("me", 0, skip_lost=True)]

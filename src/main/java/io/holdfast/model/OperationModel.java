@@ -112,7 +112,7 @@ public final class OperationModel {
     reads = plain != null ? plain.reads() : declared != null && declared.reads();
     grows = declared != null && declared.grows();
     shrinks = declared != null && declared.shrinks();
-    isInternal = method.isAnnotationPresent(Internal.class);
+    isInternal = method.isAnnotationPresent(Internal.class) && method.getAnnotation(Internal.class).value();
     python = declared == null ? List.of() : List.of(declared.python());
     formerly = Stream.concat(Stream.ofNullable(declared).flatMap(its -> Arrays.stream(its.formerly())),
         Names.formerOf(method).stream()).toList();
@@ -424,7 +424,7 @@ public final class OperationModel {
     if (plain != null) {
       // Whoever may only ask for a size must not choose the types for all callers.
       if (plain.callersTypes() != null && !(reads && (arguments.size() == 0 || plain.isKnownToRead()))) {
-        plain.callersTypes().note(method, arguments.typeArguments());
+        plain.callersTypes().note(arguments.typeArguments());
       }
       return plain.run(handle.get(), target, plain.takesReferences() ? scope.apply(() -> parameters.bind(arguments))
           : parameters.bind(arguments), arguments.overload(), scope);

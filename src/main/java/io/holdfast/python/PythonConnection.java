@@ -557,8 +557,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     if (refusal != null) {
       refusal.stop();
     }
-    long now = setup.clock().nowMs();
-    used.forEach(referent -> referent.leave(now));
+    used.forEach(Referent::leave);
     used.clear();
     listener.left(this, isStranger());
     if (session != null) {

@@ -166,7 +166,7 @@ final class Referent {
   }
 
   /** A connection that has called it is closed. */
-  synchronized void leave(long nowMs) {
+  synchronized void leave() {
     callers--;
   }
 

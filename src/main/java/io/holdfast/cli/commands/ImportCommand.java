@@ -43,6 +43,7 @@ final class ImportCommand extends ImportingCommand {
       + "the states of durable objects may name, because the host runs their code. The JDK's are always allowed.")
   private List<String> classes = new ArrayList<>();
 
+  @Override
   Optional<AdmittedClasses> admitted() {
     return Optional.of(new AdmittedClasses(classes));
   }

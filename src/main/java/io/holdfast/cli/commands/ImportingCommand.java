@@ -2,6 +2,7 @@ package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.TextTable;
+import io.holdfast.host.backup.AdmittedClasses;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.backup.NumberFloor;
 import io.holdfast.journal.format.PartitionLayout;
@@ -18,6 +19,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Option;
 
@@ -34,6 +36,11 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
   /** An export. With partitions, it is read twice. */
   interface Export {
     InputStream fromStart() throws IOException;
+  }
+
+  /** The Java classes that the states may name; empty for all. */
+  Optional<AdmittedClasses> admitted() {
+    return Optional.empty();
   }
 
   final boolean isForCluster() {
@@ -84,6 +91,7 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
         if (paused || wallMs.isPresent()) { // what is due in an old export may have run since
           reader.pauseAll(System.currentTimeMillis());
         }
+        admitted().ifPresent(reader::admitOnly);
         end = reader.run(into, layout);
       }
       String imported = "imported " + JournalCommand.counted(end);

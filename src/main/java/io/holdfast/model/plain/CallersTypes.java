@@ -5,7 +5,6 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.reference.ReferenceForms;
 import io.holdfast.model.reference.RemoteTypes;
-import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +100,7 @@ public final class CallersTypes {
    *
    * @param text the type arguments that it carries; null for none
    */
-  public void note(Method called, String text) {
+  public void note(String text) {
     if (!isSettled && text != null) {
       settle(text);
     }

@@ -17,6 +17,7 @@ import io.holdfast.model.binding.ScalarConversions;
 import io.holdfast.model.binding.SealedConversion;
 import io.holdfast.model.binding.beans.BeanConversion;
 import io.holdfast.model.binding.beans.DataObjectConversion;
+import io.holdfast.model.binding.beans.ProgramModules;
 import io.holdfast.model.binding.checks.RoundTrip;
 import io.holdfast.schema.ImpliedDefaults;
 import io.holdfast.schema.Type;
@@ -225,7 +226,9 @@ public class JavaSchemas {
       ignoredMarks.add("@Formerly has no effect on " + raw.getName() + ", because it is no record of a sealed "
           + "interface; remove the mark");
     }
-    if (raw.isEnum()) {
+    if (!type.isContainerType() && ProgramModules.decide(type)) {
+      return ANY;
+    } else if (raw.isEnum()) {
       return constants(raw);
     } else if (type.isContainerType()) {
       return container(type);
