@@ -147,6 +147,7 @@ class Registry:
         """As BaseManager.register. A private host runs the callable in a process of this program. For other hosts, an
         attached worker has to offer it."""
         from multiprocessing.managers import SyncManager
+        from . import registered  # noqa: F401 - it adds the adapter that gives proxies their registered types
         if "_office" not in vars(cls):
             cls._office = type(cls.__name__, (cls._office or SyncManager,), {})
         before = cls._office._registry.get(typeid)  # a client's declaration does not replace what a worker needs
