@@ -1369,7 +1369,7 @@ class Objects(Worker):
                 with watched:
                     self.call_here(taker, task)
             else:
-                taker.answer(task, error=refused("the call did not run, because its caller has given up"))
+                taker.answer(task, error=refused(is_wanted.reason))
 
     def call_here(self, taker, task):
         line = Line(taker, task, *self.server.id_to_obj.get(own_id(task["object"]), ())[:2])
