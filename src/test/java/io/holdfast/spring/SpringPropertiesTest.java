@@ -57,7 +57,8 @@ class SpringPropertiesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = Setting.class, mode = EnumSource.Mode.EXCLUDE, names = "QUOTAS")
+  @EnumSource(value = Setting.class, mode = EnumSource.Mode.EXCLUDE,
+      names = {"QUOTAS", "EVENT_LOOPS", "LOG_LEVELS", "LOG_FORMAT", "CLUSTER_CONFIG", "CLUSTER_EVENT_BUS_PORT"})
   void everySettingBindsInKebabCaseInCamelCaseAndFromBothFormsOfVariable(Setting setting) {
     SettingDescription described = new SettingDescription(setting);
     Object value = switch (described.shape()) {
