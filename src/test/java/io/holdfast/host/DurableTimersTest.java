@@ -35,9 +35,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the timers, tasks and threads of a durable object do is exact, or refused. */
@@ -120,6 +122,75 @@ class DurableTimersTest extends HostPerTest {
 
   public interface AuctionView {
     Future<Void> listen(Consumer<String> listener);
+  }
+
+  public static class Mailer {
+    private final Context context = Vertx.currentContext();
+    private final AtomicInteger sent = new AtomicInteger();
+
+    public int count() {
+      return sent.get();
+    }
+
+    /** Returns what cancels the timer. */
+    Runnable plan(String way) {
+      Vertx vertx = context.owner();
+      if (way.equals("task")) {
+        var task = ObjectExecutor.current().scheduleAtFixedRate(sent::incrementAndGet, 1, 1, TimeUnit.MILLISECONDS);
+        return () -> task.cancel(false);
+      }
+      long id = way.equals("timer") ? vertx.setTimer(1, due -> sent.incrementAndGet())
+          : vertx.setPeriodic(1, due -> sent.incrementAndGet());
+      return () -> vertx.cancelTimer(id);
+    }
+
+    <T> T onContext(Supplier<T> code) {
+      return await(Future.<T>future(done -> context.runOnContext(there -> done.complete(code.get()))));
+    }
+  }
+
+  private Mailer mailer(ThreadingModel model) {
+    CompletableFuture<Mailer> made = new CompletableFuture<>();
+    deploy(SharedVerticle.singleton("mailer", Mailer.class, () -> {
+      made.complete(new Mailer());
+      return made.join();
+    }), model);
+    return made.join();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"timer,EVENT_LOOP", "periodic,EVENT_LOOP", "task,EVENT_LOOP", "periodic,WORKER", "task,WORKER"})
+  void aSingletonThatWasReplacedRunsNoTick(String way, ThreadingModel model) {
+    Mailer mailer = mailer(model);
+    journal.failReadsWith(new IllegalStateException("another host leads"));
+
+    mailer.onContext(() -> mailer.plan(way));
+
+    until("the first tick", () -> journal.hasRefusedRead() || mailer.count() > 0);
+    assertThat(mailer.onContext(mailer::count)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"timer,false", "periodic,false", "task,false", "timer,true", "periodic,true", "task,true"})
+  void aTickWaitsForTheLeaseAndCanBeCancelledMeanwhile(String way, boolean cancels) {
+    Mailer mailer = mailer(ThreadingModel.EVENT_LOOP);
+    Runnable cancel = mailer.onContext(() -> {
+      journal.hold();
+      return mailer.plan(way);
+    });
+    until("the first tick", () -> mailer.onContext(() -> journal.heldCount() > 0 || mailer.count() > 0));
+    assertThat(mailer.count()).isZero();
+
+    CompletableFuture<Integer> later = new CompletableFuture<>();
+    mailer.onContext(() -> {
+      if (cancels) {
+        cancel.run();
+      }
+      journal.keepAll();
+      return vertx.setTimer(1, behind -> mailer.context.runOnContext(there -> later.complete(mailer.count())));
+    });
+
+    assertThat(await(Future.fromCompletionStage(later)) == 0).isEqualTo(cancels);
   }
 
   @Override

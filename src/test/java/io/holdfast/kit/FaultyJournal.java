@@ -21,12 +21,13 @@ public final class FaultyJournal implements Journal {
   private final Journal inner;
   private final Deque<Held> held = new ArrayDeque<>();
   private boolean holding;
-  private RuntimeException readFailure;
+  private volatile RuntimeException readFailure;
   private RuntimeException failure;
   private String refusal;
   private int protocol = Protocol.OWN.latest();
   private int lost;
   private int readsConfirmed;
+  private volatile boolean hasRefusedRead;
 
   public FaultyJournal(Journal inner) {
     this.inner = inner;
@@ -91,6 +92,10 @@ public final class FaultyJournal implements Journal {
     return readsConfirmed;
   }
 
+  public boolean hasRefusedRead() {
+    return hasRefusedRead;
+  }
+
   /** Whether the object knows more than was kept. */
   public boolean hasGaps() {
     return lost > 0 || held.stream().anyMatch(one -> one.turn != null);
@@ -121,6 +126,7 @@ public final class FaultyJournal implements Journal {
 
   private Future<Void> confirm() {
     if (readFailure != null) {
+      hasRefusedRead = true;
       return Future.failedFuture(readFailure);
     }
     readsConfirmed++;

@@ -14,6 +14,7 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.object.loop.ContextActivity;
+import io.holdfast.object.loop.InstanceHandlers;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.reference.InstanceReferences;
 import io.holdfast.overview.Loss;
@@ -211,6 +212,10 @@ public final class StandingInstance extends DescribedInstance {
       boolean hasState = deployed.recipe.hasState();
       ContextActivity activity = hasState ? new ContextActivity() : null;
       contexts = ObjectDeployment.beside(deployed.context, host().codeContext(), activity);
+      if (host().journal().durable()) {
+        InstanceHandlers.of(contexts.methods())
+            .tickWhile(contexts.methods().nettyEventLoop(), host().journal()::confirmRead);
+      }
       references = inherited != null ? inherited.of(made::instance)
           : newReferences(deployed.type.model(), made::instance,
               hasState ? InstanceReferences.ChildRule.REFUSE : InstanceReferences.ChildRule.SHARE, hasState);

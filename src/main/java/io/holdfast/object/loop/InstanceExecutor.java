@@ -77,13 +77,14 @@ final class InstanceExecutor extends AbstractExecutorService implements Schedule
     }
 
     private void plan(long delayNanos) {
-      Runnable fire = () -> there.runOnContext(due -> run());
+      Runnable now = () -> there.runOnContext(due -> run());
+      Runnable fire = () -> handlers.tick(now);
       if (repetition == Repetition.AT_RATE) {
         planned = context.nettyEventLoop().scheduleAtFixedRate(fire, delayNanos, periodNanos, TimeUnit.NANOSECONDS);
       } else if (delayNanos > 0) {
         planned = context.nettyEventLoop().schedule(fire, delayNanos, TimeUnit.NANOSECONDS);
       } else {
-        fire.run();
+        now.run();
       }
       if (isDone()) { // another thread has cancelled it meanwhile
         done();

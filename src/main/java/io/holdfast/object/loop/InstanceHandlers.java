@@ -3,8 +3,10 @@ package io.holdfast.object.loop;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.reference.RemoteTypes;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.CloseFuture;
@@ -12,7 +14,9 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -31,6 +35,7 @@ public class InstanceHandlers extends CloseFuture {
   private final Map<Closeable, Boolean> open = new LinkedHashMap<>(0); // with whether a call has started it
   private volatile List<String> vendors = List.of();
   private volatile boolean usesFutureTimers;
+  private volatile Executor ticks; // null unless another host can take the instance's place
   private int ofCalls;
   private InstanceExecutor executor; // null until the instance asks for it
   private boolean isOver;
@@ -46,6 +51,10 @@ public class InstanceHandlers extends CloseFuture {
     }
   }
 
+  /** It waits for the lease as the user's timers do, so that it stays behind them. */
+  private interface BehindOverdue extends Handler<Long> {
+  }
+
   /** Returns null if the context is not that of an instance. */
   public static InstanceHandlers of(ContextInternal context) {
     return context != null && context.closeFuture() instanceof InstanceHandlers own ? own : null;
@@ -58,10 +67,27 @@ public class InstanceHandlers extends CloseFuture {
     usesFutureTimers |= VertxTimers.mayUseFutures(type);
   }
 
+  /** From now on, a timer fires only when this lease has confirmed that the host still leads. */
+  public final void tickWhile(EventLoop loop, Supplier<Future<Void>> lease) {
+    ticks = new LeasedTicks(loop, lease);
+  }
+
+  /** On the event loop. */
+  final void tick(Runnable due) {
+    if (ticks == null) {
+      due.run();
+    } else {
+      ticks.execute(due);
+    }
+  }
+
   // ---------------------------------------------------------------- hooks come and go
 
   @Override
   public boolean add(Closeable hook) {
+    if (ticks != null && (isOwnTimer(hook) || VertxTimers.handlerOf(hook) instanceof BehindOverdue)) {
+      VertxTimers.fireThrough(hook, ticks);
+    }
     return addOwn(hook) || super.add(hook);
   }
 
@@ -145,7 +171,7 @@ public class InstanceHandlers extends CloseFuture {
 
   /** Timers fire in the order of their deadlines, so this one comes behind those that are due by then. */
   private void afterOverdue(ContextInternal context, long waitMs, int rounds, Promise<Void> done) {
-    context.setTimer(waitMs + OVERDUE_MS, fired -> {
+    context.setTimer(waitMs + OVERDUE_MS, (BehindOverdue) fired -> {
       if (rounds > 0 && all().stream().anyMatch(hook -> dueInMs(hook, false) < OVERDUE_MS)) {
         afterOverdue(context, 0, rounds - 1, done);
       } else {

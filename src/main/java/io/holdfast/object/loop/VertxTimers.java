@@ -6,14 +6,17 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractScheduledEventExecutor;
 import io.netty.util.concurrent.DefaultPromise;
 import io.vertx.core.Closeable;
+import io.vertx.core.Handler;
 import io.vertx.core.Timer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.FutureInternal;
 import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -34,6 +37,32 @@ final class VertxTimers {
   /** The user's handler, if this close hook is a timer; otherwise null. */
   static Object handlerOf(Closeable hook) {
     return hook.getClass().getName().endsWith("$InternalTimerHandler") ? read(hook.getClass(), "handler", hook) : null;
+  }
+
+  /** Lets that executor decide when the timer's handler goes to its context. Call it before the timer is scheduled. */
+  static void fireThrough(Closeable timer, Executor ticks) {
+    if (read(timer.getClass(), "context", timer) instanceof ContextInternal context) {
+      try {
+        FIELDS.get(timer.getClass()).get("context").set(timer, emittingThrough(context, ticks));
+      } catch (IllegalAccessException forbidden) {
+        throw new IllegalStateException("Holdfast may not set the final field of a timer, which keeps a replaced "
+            + "instance from acting. Start Java with --enable-final-field-mutation=ALL-UNNAMED", forbidden);
+      }
+    }
+  }
+
+  /** A timer that is cancelled while it waits in the executor notices that when it is emitted. */
+  @SuppressWarnings("unchecked")
+  private static ContextInternal emittingThrough(ContextInternal context, Executor ticks) {
+    return (ContextInternal) Proxy.newProxyInstance(ContextInternal.class.getClassLoader(),
+        new Class<?>[] {ContextInternal.class}, (proxy, method, arguments) -> switch (method.getName()) {
+          case "duplicate" -> emittingThrough(context.duplicate(), ticks);
+          case "emit" -> {
+            ticks.execute(() -> context.emit((Handler<Void>) arguments[0]));
+            yield null;
+          }
+          default -> method.invoke(context, arguments);
+        });
   }
 
   /** Rounded down; the largest number unless the hook is a timer of that kind. */
