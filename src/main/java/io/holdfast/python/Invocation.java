@@ -1,9 +1,11 @@
 package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.value.Iteration;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -20,20 +22,23 @@ import java.util.function.Supplier;
 final class Invocation {
   private final PythonSetup setup;
   private final Referent referent;
+  private final ProxyHolds.Holder holder;
   private final Supplier<Caller> caller;
+  private final String ident; // of the proxy
   private final List<Value> positional;
   private final Map<String, Value> named;
   private Value[] bound;
   private volatile List<PythonCall> latest = List.of();
   private volatile boolean cancelled;
 
-  Invocation(PythonSetup setup, Referent referent, Supplier<Caller> caller, List<Value> positional,
-      Map<String, Value> named) {
+  Invocation(PythonSetup setup, Referent referent, ProxyHolds.Holder holder, Request request) {
     this.setup = setup;
     this.referent = referent;
-    this.caller = caller;
-    this.positional = positional;
-    this.named = named;
+    this.holder = holder;
+    caller = holder.callers;
+    ident = request.ident();
+    positional = request.arguments();
+    named = request.named();
   }
 
   /** @throws Raised a TypeError when the arguments do not fit */
@@ -83,7 +88,38 @@ final class Invocation {
   }
 
   Future<Value> operation(String operation, Arguments arguments) {
-    PythonCall call = new PythonCall(caller.get(), referent.object().name(), operation, arguments);
+    return operation(caller.get(), operation, arguments);
+  }
+
+  /** Acquires a lock or one permit. */
+  Future<Value> acquire(Value... arguments) {
+    return operation("acquire", arguments).map(granted -> {
+      if (granted.truth() && LockAdapters.isShared(referent)) {
+        holder.acquired(referent.object().name(), ident);
+      }
+      return granted;
+    });
+  }
+
+  /** @param permits none for a lock */
+  Future<Reply> release(Value... permits) {
+    if (!LockAdapters.isShared(referent)) {
+      return replyNone("release", permits);
+    }
+    String lock = referent.object().name();
+    long count = permits.length > 0 && permits[0] instanceof IntValue number ? number.value() : 1;
+    ProxyHolds.Holder releaser = holder.releaserOf(lock, count);
+    return operation(releaser.callers.get(), "release", Arguments.positional(permits)).andThen(done -> {
+      if (done.succeeded()) {
+        releaser.released(lock, count);
+      } else if (done.cause() instanceof NotOwner && count == 1) { // an operator has taken the lock away
+        releaser.forget(lock);
+      }
+    }).map(Reply.NONE);
+  }
+
+  private Future<Value> operation(Caller who, String operation, Arguments arguments) {
+    PythonCall call = new PythonCall(who, referent.object().name(), operation, arguments);
     latest = List.of(call); // first: who cancels looks for it after having set the flag
     return send(call);
   }

@@ -32,7 +32,7 @@ final class LockAdapters {
     return Adapter.of("Lock", ACQUIRER)
         .made("lock(*others)", LockAdapters::makeLock)
         .method("lock.acquire(blocking=True, timeout=-1)", LockAdapters::acquire)
-        .method("lock.release()", call -> call.replyNone("release"))
+        .method("lock.release()", Invocation::release)
         .hidden("lock.locked()", call -> call.reply("locked"))
         .opaque("_thread.lock").build();
   }
@@ -48,13 +48,13 @@ final class LockAdapters {
     return Adapter.of("RLock", ACQUIRER)
         .made("RLock()", creation -> creation.make("rlock", "owned", false))
         .method("RLock.acquire(blocking=True, timeout=-1)", LockAdapters::acquire)
-        .method("RLock.release()", call -> call.replyNone("release"))
+        .method("RLock.release()", Invocation::release)
         .hidden("RLock.locked()", call -> call.reply("locked"))
         .opaque("_thread.RLock").build();
   }
 
   private static Future<Reply> acquire(Invocation call) {
-    return call.reply("acquire", Timeouts.ofLock(call.argument(0), call.argument(1)));
+    return call.acquire(Timeouts.ofLock(call.argument(0), call.argument(1))).map(Reply::of);
   }
 
   // ---------------------------------------------------------------- conditions
@@ -63,7 +63,7 @@ final class LockAdapters {
     return Adapter.of("Condition", "ConditionProxy")
         .made("Condition.__init__(lock=None)", LockAdapters::makeCondition)
         .method("RLock.acquire(blocking=True, timeout=-1)", LockAdapters::acquire)
-        .method("RLock.release()", call -> call.replyNone("release"))
+        .method("RLock.release()", Invocation::release)
         .method("Condition.wait(timeout=None)", call ->
             call.reply("await", Timeouts.ofWait(call.argument(0), Timeouts.COMPARED), conditionOf(call)))
         .method("Condition.notify(n=1)", call -> call.replyNone("signal", call.argument(0), conditionOf(call)))
@@ -100,8 +100,8 @@ final class LockAdapters {
             creation.make(type, "value", creation.argument(0), "owned", false))
         .method("Semaphore.acquire(blocking=True, timeout=None)", call ->
             Timeouts.ofSemaphore(call.argument(0), call.argument(1),
-                wait -> call.operation("acquire", Value.of(1), wait)).map(Reply::of))
-        .method("Semaphore.release(n=1)", call -> call.replyNone("release", call.argument(0)))
+                wait -> call.acquire(Value.of(1), wait)).map(Reply::of))
+        .method("Semaphore.release(n=1)", call -> call.release(call.argument(0)))
         .hidden("Semaphore.locked()", call ->
             call.operation("available").map(available -> Reply.of(Value.of(!available.truth()))))
         .opaque("threading." + typeid).build();

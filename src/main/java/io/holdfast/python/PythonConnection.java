@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.Clock;
@@ -15,6 +16,7 @@ import io.holdfast.pickle.MalformedPickle;
 import io.holdfast.pickle.PickleLimits;
 import io.holdfast.pickle.PickleWriter;
 import io.holdfast.pickle.Pickled;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.BadLength;
@@ -37,6 +39,7 @@ import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One connection of a Python client, from its first byte to its last: the handshake, then either one request to the
@@ -72,8 +75,9 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   private Value address = NO_ADDRESS;
   private Session session; // null until the client wants to talk to objects
   private Caller caller; // of calls without a number
-  private long calls; // made so far, if they are numbered
-  private long floor; // the client has the answers of all calls below
+  private ProxyHolds.Holder holder; // null as long as the session is
+  private final AtomicLong calls = new AtomicLong(); // made so far, if they are numbered
+  private volatile long floor; // the client has the answers of all calls below
   private boolean ofChild; // the client is a process that multiprocessing started
   private final Set<Referent> used = new HashSet<>(4); // what it has called
   private int forgetsAt = FEWEST_TO_FORGET;
@@ -344,6 +348,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     session = setup.host().sessions().open(0, "", ClientInfo.ofProcess(name, "python", socket.remoteAddress() == null
         ? "" : socket.remoteAddress().toString(), true), this);
     caller = new Caller(session.id(), "", Call.NOT_REPEATED, 0);
+    holder = setup.holds().new Holder(session, this::nextCaller);
     ofChild = !request.isOfMainProcess();
     phase = Phase.LASTING;
     return Future.succeededFuture(Reply.NONE);
@@ -351,7 +356,7 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
 
   /** In a cluster, calls are numbered: another host may have to repeat them. */
   private Caller nextCaller() {
-    return setup.host().repeatsCalls() ? new Caller(session.id(), "", ++calls, floor) : caller;
+    return setup.host().repeatsCalls() ? new Caller(session.id(), "", calls.incrementAndGet(), floor) : caller;
   }
 
   private Future<Reply> ofObject(Request request) {
@@ -374,9 +379,9 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
       lastUsed = referent;
       use(referent);
     }
-    floor = calls + 1;
+    floor = calls.get() + 1;
     session.called();
-    running = new Invocation(setup, referent, this::nextCaller, request.arguments(), request.named());
+    running = new Invocation(setup, referent, holder, request);
     if (interrupted) {
       running.cancel();
     }
@@ -527,8 +532,8 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   /** The entrance stops: what runs is still answered, what waits is cancelled. */
   private void stop() {
     stopping = true;
-    if (session != null) {
-      setup.host().sessions().end(session);
+    if (holder != null) {
+      holder.close(false);
     }
     if (!busy) {
       phase = Phase.ENDING;
@@ -560,9 +565,19 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
     used.forEach(Referent::leave);
     used.clear();
     listener.left(this, isStranger());
-    if (session != null) {
-      setup.host().sessions().end(session);
+    if (holder != null) {
+      holder.close(running == null && phase == Phase.LASTING).forEach(this::keepOnlyIfOwned);
     }
+  }
+
+  /** Others release a lock that has no owner without this session, which would then stay for ever. */
+  private void keepOnlyIfOwned(String lock) {
+    setup.objects().call(Caller.anonymous(), lock, "describe", Arguments.none()).onSuccess(described -> {
+      if (((DictValue) described).get("options") instanceof DictValue options
+          && Value.of(false).equals(options.get("owned"))) {
+        holder.forget(lock);
+      }
+    });
   }
 
   /** The call that waits is answered, and then the connection closes. */
@@ -574,7 +589,10 @@ final class PythonConnection implements FrameDecoder.Sink, Session.Attachment {
   /** The cluster has ended the session, mostly because this host was cut off. The next connection gets another one. */
   @Override
   public Future<Void> displaced() {
-    run(() -> cut("was disconnected: its session has ended"));
+    run(() -> {
+      holder.close(false);
+      cut("was disconnected: its session has ended");
+    });
     return Future.succeededFuture();
   }
 }

@@ -86,7 +86,7 @@ public final class PythonEntrance {
     ConnectionLimiter limiter = new ConnectionLimiter(LOG, "limits.python.connections", options.connections,
         options.strangers, clock::nowMs);
     PythonSetup setup = new PythonSetup(host, options, clock, limiter, seal, objects, table, typeids,
-        new Contents(objects, table, typeids, seal));
+        new Contents(objects, table, typeids, seal), new ProxyHolds(host.sessions()::end));
     Vertx vertx = host.vertx();
     int port = options.port != 0 ? options.port : -FIRST_SHARED - SHARED_FREE_PORTS.getAndIncrement() % MOST_PORTS;
     List<PythonListener> listeners = new ArrayList<>();

@@ -19,9 +19,10 @@ import io.vertx.core.Future;
  * @param table finds what proxies refer to
  * @param typeids what can be created
  * @param contents reads objects that are arguments
+ * @param holds knows which connections hold declared locks
  */
 record PythonSetup(Host host, PythonOptions options, Clock clock, ConnectionLimiter limiter, Seal seal,
-    PythonCalls objects, ObjectTable table, Typeids typeids, Contents contents) {
+    PythonCalls objects, ObjectTable table, Typeids typeids, Contents contents, ProxyHolds holds) {
 
   /**
    * What a client's proxy refers to. A named object is also found by a proxy that is older than this host's process.

@@ -26,11 +26,13 @@ record ServerFunctions(PythonSetup setup, EventLoop loop) {
       case "incref":
         return setup.find(text(arguments, 0)).map(referent -> {
           table.increase(referent);
+          setup.holds().refer(text(arguments, 0), 1);
           return Reply.NONE;
         });
       case "decref":
         return setup.find(text(arguments, 0)).map(referent -> {
           table.decrease(referent);
+          setup.holds().refer(text(arguments, 0), -1);
           return Reply.NONE;
         });
       case "get_methods":
@@ -51,7 +53,8 @@ record ServerFunctions(PythonSetup setup, EventLoop loop) {
     String typeid = text(request.arguments(), 0);
     return setup.typeids().create(setup, loop, typeid, request.arguments().subList(1, request.arguments().size()),
         request.named()).map(referent -> Reply.of(Value.tuple(Value.of(LockAdapters.isShared(referent)
-            ? setup.table().numbered(referent) : referent.ident()), Reply.names(referent.adapter().exposed()))));
+            ? setup.holds().created(setup.table().numbered(referent)) : referent.ident()),
+            Reply.names(referent.adapter().exposed()))));
   }
 
   private static String text(List<Value> arguments, int index) {

@@ -5,6 +5,7 @@ import static io.holdfast.kit.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -14,6 +15,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.TestCall;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.overview.Overview.Thresholds;
@@ -36,14 +38,18 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The entrance over a socket: what clients of Python never do, and what they cannot see. */
 class PythonEntranceTest {
@@ -378,6 +384,52 @@ class PythonEntranceTest {
     }
     assertThat(StockClient.function(port(), "create", Value.of("Lock"), Value.of(1)).text())
         .contains("the host declares Lock").contains("'Lock({0})=TYPE'");
+  }
+
+  /** Python closes its connection with its last proxy, as a killed process does. */
+  @ParameterizedTest
+  @ValueSource(strings = {"lock", "rlock", "condition", "semaphore", "bounded_semaphore"})
+  void aLockOutlivesTheProxyThatHasAcquiredItButNotAKilledHolder(String type) throws Exception {
+    assumeTrue(CommandRun.works("python3", "-V"), "needs python3");
+    await(host.create(type, "gate_" + type, DictValue.of()));
+    String program = """
+        import os, sys
+        from multiprocessing.managers import AcquirerProxy, BaseManager
+        BaseManager.register(sys.argv[3], proxytype=AcquirerProxy)
+        m = BaseManager(("127.0.0.1", int(sys.argv[1])), sys.argv[2].encode())
+        m.connect()
+        gate = getattr(m, sys.argv[3])
+        print(gate().acquire())
+        print(gate().acquire(True, 0.2))
+        gate().release()
+        kept = gate()
+        print(kept.acquire(False), flush=True)
+        os._exit(0)
+        """;
+    assertThat(CommandRun.program(Path.of("."), Map.of(), List.of("python3", "-c", program, "" + port(),
+        new String(StockClient.KEY, ISO_8859_1), "gate_" + type)).ended().text().lines())
+        .containsExactly("True", "False", "True");
+    try (StockClient next = StockClient.lasting(port())) {
+      assertThat(next.ask("gate_" + type, "acquire").payload()).isEqualTo(Value.of(true));
+    }
+    until("no session stays", () -> host.sessions().attachedHere().findAny().isEmpty());
+  }
+
+  @Test
+  void aProxyThatAnotherProcessStillHasKeepsNoLockAndNeitherDoesOneWithoutOwners() throws Exception {
+    await(host.create("lock", "shared", DictValue.of()));
+    await(host.create("lock", "unowned", DictValue.of("owned", false)));
+    for (String name : List.of("shared", "unowned")) {
+      String ident = StockClient.create(port(), name);
+      if (name.equals("shared")) {
+        StockClient.function(port(), "incref", Value.of(ident));
+      }
+      try (StockClient holder = StockClient.lasting(port())) {
+        assertThat(holder.ask(ident, "acquire").payload()).isEqualTo(Value.of(true));
+        StockClient.function(port(), "decref", Value.of(ident));
+      }
+    }
+    until("no session stays", () -> host.sessions().attachedHere().findAny().isEmpty());
   }
 
   /** With equal idents the end of one proxy would close the connection that holds the lock of the other. */
