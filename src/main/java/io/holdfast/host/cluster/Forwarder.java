@@ -92,6 +92,7 @@ final class Forwarder {
   private boolean isSendingOn; // the calls that have waited for a leader or a place
   private ObjectQueue following; // whose calls are being sent after their object
   private Trip rerouted; // whose call this node is routing anew
+  private volatile boolean isChangingPlace;
   private boolean willRetry;
   private int holds;
 
@@ -111,8 +112,12 @@ final class Forwarder {
 
   // ---------------------------------------------------------------- sending
 
+  /** For a call of an object whose place is not known. */
   void toLeader(Call call) {
     new Trip(call).begin();
+    if (places.find(call.target().name()).isPresent()) { // it has become known in this instant
+      moved(call.target().name());
+    }
   }
 
   /** Sends the call to the node that has its object in memory. */
@@ -120,6 +125,9 @@ final class Forwarder {
     String name = call.target().name();
     if (isStalled(name) && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
       new Trip(call).await(Reason.LEADER); // behind those that were made while its place was unknown
+      return;
+    } else if (isChangingPlace && !clock.isCurrent() || isMoving(name)) { // since the router has asked
+      new Trip(call).await(Reason.MOVE);
       return;
     }
     new Trip(call).send(node, false);
@@ -131,6 +139,20 @@ final class Forwarder {
   /** See {@link Directory#holdsBack}. */
   boolean holdsBack(Call call) {
     return isMoving(call.target().name()) && new Trip(call).await(Reason.MOVE);
+  }
+
+  /**
+   * Runs the code that notes a new place, and then holds back the object's calls. Another thread could see that place
+   * in between, so its call waits, too. On the core's thread.
+   */
+  void changePlace(Runnable change) {
+    boolean before = isChangingPlace;
+    isChangingPlace = true;
+    try {
+      change.run();
+    } finally {
+      isChangingPlace = before;
+    }
   }
 
   /** The object has come to the node that {@link ObjectPlaces} names. New calls must not overtake earlier ones. */
@@ -525,8 +547,13 @@ final class Forwarder {
       boolean isHere = leadership.nodeId().equals(at);
       if (at == null || isHere && !isInMemoryHere() || peers.hasStopped(at)) {
         lost(false, "");
-        return;
-      } else if (leadership.serving() == null && !isHere) { // the leader knows better
+      } else {
+        changePlace(() -> goTo(object, at, isHere));
+      }
+    }
+
+    private void goTo(String object, String at, boolean isHere) {
+      if (leadership.serving() == null && !isHere) { // the leader knows better
         places.remember(object, at);
       }
       moved(object);

@@ -162,8 +162,10 @@ final class MemoryPlaces implements MoveRoutes {
   private void moved(List<String> names, String from, String to) {
     for (String name : names) {
       ofLeader.remove(name);
-      core.places.moved(name, from, to);
-      core.forwarder.moved(name);
+      core.forwarder.changePlace(() -> {
+        core.places.moved(name, from, to);
+        core.forwarder.moved(name);
+      });
     }
   }
 

@@ -16,9 +16,11 @@ import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
+import io.holdfast.kit.LongTest;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview.Thresholds;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -250,6 +252,21 @@ class SlowMethodsTest {
     assertThat(failureOf(five.get(1))).hasMessageContaining("no route");
     await(objects.call(name, "drop"));
     assertThat(failureOf(five.get(2))).isInstanceOf(Unknown.class);
+  }
+
+  /** The first calls go to the leader, which returns them with the place. This thread learns it in between. */
+  @LongTest
+  @Test
+  void noCallOvertakesThoseThatWereMadeWhileThePlaceWasUnknown() {
+    SharedObjects owner = await(SharedObjects.connect(vertx));
+    for (int round = 0; round < 300; round++) {
+      await(owner.counter(name + round).get());
+      List<Future<Value>> sums = new ArrayList<>();
+      do {
+        sums.add(objects.call(name + round, "add", 1));
+      } while (sums.size() < 200 && !sums.get(0).isComplete());
+      assertThat(await(Future.all(sums)).<IntValue>list()).map(IntValue::value).isSorted();
+    }
   }
 
   @Test
