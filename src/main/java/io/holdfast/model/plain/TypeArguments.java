@@ -3,6 +3,7 @@ package io.holdfast.model.plain;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.Value;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -85,11 +86,18 @@ public final class TypeArguments {
 
   // ---------------------------------------------------------------- as text
 
-  /** What the calls of a proxy with this interface carry; null if it would change no argument. */
+  /** What the calls of a proxy with this interface carry; null if it would make no difference. */
   public static String textOf(JavaType view) {
-    return areNatural(view) ? null : view.getRawClass().getName() + IntStream.range(0, view.containedTypeCount())
+    boolean isNeeded = !areNatural(view) || !RemoteTypes.isOfJdk(view.getRawClass()) && needNames(view);
+    return !isNeeded ? null : view.getRawClass().getName() + IntStream.range(0, view.containedTypeCount())
         .mapToObj(i -> ";" + view.getBindings().getBoundName(i) + "=" + view.containedType(i).toCanonical())
         .collect(Collectors.joining());
+  }
+
+  /** A generic class outside the JDK refuses numbers and dicts until somebody has named their types. */
+  private static boolean needNames(JavaType type) {
+    return type.getBindings().getTypeParameters().stream().anyMatch(each -> each.hasRawClass(Long.class)
+        || each.hasRawClass(Double.class) || each.hasRawClass(Map.class) || needNames(each));
   }
 
   private static boolean areNatural(JavaType type) {

@@ -125,6 +125,15 @@ class GenericClassesTest extends WithHost {
   }
 
   @Test
+  @SuppressWarnings("unchecked") // the class of a view is raw
+  void aProxyNamesItsTypesAlsoIfTheyAreThoseThatErasureGives() {
+    Cache<Long, String> local = CacheBuilder.newBuilder().build();
+    local.put(1L, "one");
+    Cache<Long, String> typed = objects.blocking().existing(Cache.class, share(local), Long.class, String.class);
+    assertThat(typed.getIfPresent(1L)).isEqualTo("one");
+  }
+
+  @Test
   void aDeploymentMayDeclareThatAClassTakesAnything() {
     Slot<Object> slot = new Slot<>();
     await(vertx().deployVerticle(SharedVerticle.ofPlain("any", slot).typeArguments(Slot.class, Object.class)));
