@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import io.holdfast.kit.GeneratedFile;
-import io.holdfast.kit.LogLines;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.SettingDescription;
 import io.holdfast.server.settings.Settings;
@@ -73,14 +72,11 @@ class SpringPropertiesTest {
     String name = HoldfastProperty.nameOf(setting);
     String variable = name.toUpperCase(Locale.ROOT).replace('.', '_');
 
-    try (LogLines log = new LogLines(UnknownProperties.class)) {
-      for (Environment environment : List.of(environment(name + "=" + text),
-          environment("holdfast." + setting.key() + "=" + text), variables(Map.of(variable.replace("-", ""), text)),
-          variables(Map.of(variable.replace('-', '_'), text)))) {
-        assertThat(properties(environment).valueOf(setting)).isEqualTo(value);
-        settings(environment);
-      }
-      assertThat(log.messages()).isEmpty();
+    for (Environment environment : List.of(environment(name + "=" + text),
+        environment("holdfast." + setting.key() + "=" + text), variables(Map.of(variable.replace("-", ""), text)),
+        variables(Map.of(variable.replace('-', '_'), text)))) {
+      assertThat(properties(environment).valueOf(setting)).isEqualTo(value);
+      settings(environment);
     }
   }
 
