@@ -79,7 +79,7 @@ class Link {
    * @param {object} options those of connect()
    * @param {object | undefined} before the welcome of the session to resume
    * @param {object} owner is told of what happens: pong(frame), answered(replyAddress, frame), drained(),
-   *     broken(link, why)
+   *     broken(link, why). Its `mark` says how far the host's log has reached, and is kept up to date
    */
   static open(place, options, before, owner) {
     const link = Link.#connect(place, options, owner);
@@ -155,7 +155,7 @@ class Link {
 
   async #authenticate(options, before) {
     const welcome = await this.#prove(options, (proof) => ({
-      op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true, version: OF_CLIENT,
+      op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true, version: OF_CLIENT, mark: this.#owner.mark,
       name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node',
       resume: before && {
         session: before.session,
@@ -167,7 +167,12 @@ class Link {
     }
     if (typeof welcome.secret !== 'string') throw new Error("it has no 'secret'");
     this.#longest = welcome.frame;
+    this.#keepMark(welcome);
     this.welcome = welcome;
+  }
+
+  #keepMark({ mark }) {
+    if (typeof mark === 'string') this.#owner.mark = mark;
   }
 
   #ask(replyAddress, body) {
@@ -258,6 +263,7 @@ class Link {
       else asked.resolve(frame.body);
       this.#handshake.delete(frame.address);
     } else if (frame.type === 'pong') {
+      this.#keepMark(frame);
       this.#owner.pong(frame);
     } else if (frame.address !== undefined) {
       this.#owner.answered(frame.address, frame);

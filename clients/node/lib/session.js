@@ -38,6 +38,7 @@ class Session {
   #welcome; // undefined when the session is lost
   #life;
   #inCluster; // counts only the pongs of a host that reaches a leader
+  mark; // see Link.open
   #missesLeader = false; // the host, as its latest pong has said
   #watched = new Set(); // the tenures whose holders have asked to hear of a loss
   #losses = 0;

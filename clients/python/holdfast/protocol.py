@@ -265,6 +265,7 @@ class Session:
         self.awaits_welcome = False  # whether the host has greeted, and has not answered the proof
         self.lasting_trouble = ""  # why an attempt has failed, if waiting for the host would not help
         self.node = ""  # the id of the host in its cluster; empty if it has none
+        self.mark: Optional[str] = None  # how far the host's log has reached, which the next handshake shows
         self.misses_leader = False  # whether its last pong said so
         self.led = 0.0  # the host reached a leader at this time
         self.ponged = 0.0  # when the host last said whether it does
@@ -349,6 +350,7 @@ class Session:
             if frame.get("type") == "err":
                 error = frame.get("error") or {}
                 raise BY_CODE.get(str(error.get("code")), Unavailable)(str(frame.get("message")))
+            self.mark = frame.get("mark", self.mark)
             self._pong(frame.get("leader") is False)
             return None
         try:
@@ -485,7 +487,7 @@ class Session:
         wish: Dict[str, Any] = {
             "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
             "lease": int(settings.lease * 1000),
-            "language": "python", "version": OF_CLIENT,
+            "language": "python", "version": OF_CLIENT, "mark": self.mark,
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if not settings.instances or settings.user is not None:  # a user gets no pickles of others
@@ -512,6 +514,7 @@ class Session:
             self.given_up = None
         self.led = self.ponged = asked
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
+        self.mark = welcome.get("mark", self.mark)
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_bytes = welcome["frame"]
@@ -590,8 +593,9 @@ class Session:
 
         @param silence: after which a connection is dead"""
         now = time.monotonic()
-        # in a cluster also while answers come, because only a pong says whether the host reaches a leader
-        is_due = self.node != "" and now - self.ponged >= max(0.5, min(4.0, self.settings.lease / 16))
+        # also while answers come, because only a pong says whether the host reaches a leader, or brings a new mark
+        period = max(0.5, min(4.0, self.settings.lease / 16)) if self.node else 4.0
+        is_due = bool(self.node or self.mark) and now - self.ponged >= period
         return not self.pinged and (is_due or now - self.confirmed >= min(silence, self.settings.idle or silence) / 3)
 
     def doubt(self) -> None:

@@ -100,6 +100,9 @@ final class Admission {
       if (body.get("op").equals(Value.of("advise"))) {
         advise(replyAddress, request, proved, body);
       } else {
+        if (Handshake.has(body, "mark")) {
+          setup.host().checkMark(Handshake.text(body, "mark"));
+        }
         begin(replyAddress, request, proved);
       }
     } catch (HoldfastException refused) {
@@ -220,7 +223,7 @@ final class Admission {
       boolean resumed) {
     connection.admitted(session, proved, request);
     Optional<String> node = setup.host().repeatsCalls() ? Optional.of(setup.host().nodeId()) : Optional.empty();
-    DictValue answer = handshake.accept(request, session, resumed, node, setup.options());
+    DictValue answer = handshake.accept(request, session, resumed, node, setup.host().markForClient(), setup.options());
     if (session.quiet().isComplete() && session.kept().succeeded()) {
       connection.welcome(replyAddress, answer);
       return;

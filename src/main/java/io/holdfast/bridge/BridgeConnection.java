@@ -13,6 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
+import java.util.Optional;
 
 /**
  * One connection to the bridge, from its first byte to its last: when it is read, when it is written, and when it ends.
@@ -148,7 +149,8 @@ final class BridgeConnection implements Session.Attachment {
   /** @throws HoldfastException saying why the frame is refused */
   void handle(InboundFrame frame) {
     if (frame.type == FrameType.PING) {
-      out.pong(client != null && !setup.host().reachesLeader());
+      out.pong(client != null && !setup.host().reachesLeader(),
+          client == null ? Optional.empty() : setup.host().markForClient());
     } else if (client == null) {
       admission.handle(frame);
     } else {

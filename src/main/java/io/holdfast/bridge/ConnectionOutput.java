@@ -13,6 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 
 /**
@@ -82,8 +83,10 @@ final class ConnectionOutput {
     return did;
   }
 
-  void pong(boolean missesLeader) {
-    byte[] pong = missesLeader ? PONG_WITHOUT_LEADER : PONG;
+  /** @param mark needs no escapes */
+  void pong(boolean missesLeader, Optional<String> mark) {
+    byte[] pong = missesLeader ? PONG_WITHOUT_LEADER
+        : mark.map(text -> Json.ascii("{\"type\":\"pong\",\"mark\":\"" + text + "\"}")).orElse(PONG);
     out.frame(pong, 0, pong.length);
     flushSoon();
   }

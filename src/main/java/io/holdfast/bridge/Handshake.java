@@ -168,7 +168,8 @@ public final class Handshake {
    *
    * @param node the id of this host in its cluster; empty if it has none
    */
-  DictValue accept(Login request, Session session, boolean resumed, Optional<String> node, BridgeOptions options) {
+  DictValue accept(Login request, Session session, boolean resumed, Optional<String> node, Optional<String> mark,
+      BridgeOptions options) {
     DictValue answer = DictValue.of("proof", serverProof(request),
         "session", session.id(), "secret", base64(session.secret()), "lease", session.leaseMs(), "resumed", resumed,
         "cluster", node.isPresent(), "frame", options.frameBytes, "calls", options.callsInFlight);
@@ -179,6 +180,7 @@ public final class Handshake {
       more.put(Value.of("confirms"), Value.of(true));
     }
     node.ifPresent(id -> more.put(Value.of("node"), Value.of(id)));
+    mark.ifPresent(text -> more.put(Value.of("mark"), Value.of(text)));
     return new DictValue(more);
   }
 

@@ -193,6 +193,8 @@ final class BridgeLink implements FrameDecoder.Sink {
         readResult(in);
       } else if (name.equals("leader") && token == JsonToken.VALUE_FALSE) {
         reachesLeader = false;
+      } else if (name.equals("mark") && token == JsonToken.VALUE_STRING) {
+        path.mark = in.getText();
       } else {
         in.skipChildren();
       }
@@ -289,7 +291,7 @@ final class BridgeLink implements FrameDecoder.Sink {
         "proof", AuthProof.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
         "lease", address.leaseMs(), "idle", SessionLife.SILENCE_MS, "resume", resume,
         "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true,
-        "version", OldestRelease.OF_CLIENT));
+        "version", OldestRelease.OF_CLIENT, "mark", path.mark));
     flush();
   }
 
@@ -299,6 +301,7 @@ final class BridgeLink implements FrameDecoder.Sink {
       return;
     }
     welcome = Welcome.of(answer);
+    path.mark = answer.get("mark") instanceof StringValue given ? given.value() : path.mark;
     int frameLimit = (int) Math.min(Welcome.integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
     decoder.limit(frameLimit);
     out = new FrameOutput(frameLimit);

@@ -70,6 +70,7 @@ public final class BridgePath implements CallPath {
   private volatile boolean inDoubt; // whether the session still lives
   private volatile String givenUp; // a session that the next tick loses
   private volatile SessionLife inCluster; // counts only the pongs of a host that reaches a leader
+  String mark; // how far the host's log has reached, which the next handshake shows; null if no host has said so
   private volatile boolean missesLeader; // the host, as its latest pong has said
   private volatile Runnable sessionLost = () -> { };
   private volatile Runnable doubted = () -> { };

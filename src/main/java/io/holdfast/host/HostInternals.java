@@ -15,6 +15,7 @@ import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.StandingObjects;
 import io.holdfast.host.routing.Router;
 import io.holdfast.host.session.Connections;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Names;
 import io.holdfast.model.StateForm;
@@ -114,6 +115,18 @@ abstract sealed class HostInternals permits Host {
   @ApiStatus.Internal
   public Optional<String> otherCluster() {
     return parts.overview.cluster().flatMap(ClusterControl::otherCluster);
+  }
+
+  /** See {@link Journal#markForClient}. */
+  @ApiStatus.Internal
+  public Optional<String> markForClient() {
+    return parts.journal.markForClient();
+  }
+
+  /** See {@link Journal#checkMark}. */
+  @ApiStatus.Internal
+  public void checkMark(String mark) {
+    parts.journal.checkMark(mark);
   }
 
   /** How far a host of a cluster that starts has read its journal; empty if it reads nothing now. */

@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.files.CheckpointIndex;
+import io.holdfast.journal.files.ClientMarks;
 import io.holdfast.journal.files.CommittedEntries;
 import io.holdfast.journal.files.EndMark;
 import io.holdfast.journal.files.EntryReplay;
@@ -63,6 +64,9 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
+  private static final String SET_BACK = "this host has stopped serving, because a client has shown entries that its "
+      + "log lacks: it was started on an old copy of its data directory. Stop it, and start it on the current directory. "
+      + "If that is lost, 'holdfast journal check' says how to accept the loss";
 
   private final JournalDisk disk;
   private final JournalLock lock;
@@ -78,6 +82,8 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private volatile Snapshots snapshots; // set before the queue
   private volatile Scrubber scrubber; // likewise
   private volatile Eraser eraser; // likewise
+  private volatile ClientMarks marks; // likewise; stays null if the disk has no room for their key
+  private volatile boolean isSetBack;
   private LogWriter writer; // null until the journal has been read; used by the starting thread
 
   /**
@@ -233,6 +239,11 @@ public class DiskJournal implements Journal, Eraser.Provider {
         new LogShortener(disk.files(), disk.snapshotter())::run);
     scrubber = new Scrubber(disk, replica, new LoneRepairs());
     eraser = new Eraser(disk, replica, new LoneRepairs(), checkpoints);
+    try {
+      marks = new ClientMarks(disk.files(), last.getIndex());
+    } catch (IOException e) {
+      log.warn("until its next start, this host gives clients no marks of its log ({}); check the disk", e.toString());
+    }
     queue = waiting;
     disk.watchRoom(() -> {
       if (disk.retained().takeWish()) {
@@ -319,6 +330,36 @@ public class DiskJournal implements Journal, Eraser.Provider {
     RecordQueue opened = queue;
     return opened == null ? Future.failedFuture(new Unavailable("the call did not run: " + refusal()))
         : opened.append(RecordCodec.encode(record), context);
+  }
+
+  @Override
+  public Future<Void> confirmRead() {
+    return isSetBack ? Future.failedFuture(new Unavailable(SET_BACK)) : Future.succeededFuture();
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<String> markForClient() {
+    return queue == null || marks == null || isSetBack ? Optional.empty() : Optional.of(marks.of(snapshots.stored()));
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public void checkMark(String mark) {
+    if (queue == null) {
+      throw new Unavailable("this host is still " + refusal() + "; try again");
+    } else if (!isSetBack && marks != null && marks.provesLoss(mark)) {
+      isSetBack = true;
+      queue.fail(SET_BACK);
+      log.error(SET_BACK);
+      JournalThreads.call(starter, () -> {
+        marks.noteLoss();
+        return null;
+      }).onFailure(why -> log.error("the next start will not know of that, because the disk has failed", why));
+    }
+    if (isSetBack) {
+      throw new Unavailable(SET_BACK);
+    }
   }
 
   @Override

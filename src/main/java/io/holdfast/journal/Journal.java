@@ -1,6 +1,7 @@
 package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.Protocol;
@@ -134,6 +135,22 @@ public interface Journal {
   @ApiStatus.Internal
   default long storedBytes() {
     return 0;
+  }
+
+  /** How far the log reaches now, as a text for a client to keep; empty unless this host has the only copy. Cheap. */
+  @ApiStatus.Internal
+  default Optional<String> markForClient() {
+    return Optional.empty();
+  }
+
+  /**
+   * Takes the latest mark of a client that connects. If that proves lost entries, the journal serves nothing more.
+   *
+   * @throws Unavailable if this client or an earlier one has proved that
+   */
+  @ApiStatus.Internal
+  default void checkMark(String mark) {
+    // other voters would correct an old copy
   }
 
   /** Whether records survive the process. */

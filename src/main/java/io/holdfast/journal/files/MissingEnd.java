@@ -13,7 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * Notices that the log of a single voter has lost its end. Such a log looks intact, and no other host can complete it.
  * But other files name entries that it once had: the {@link EndMark}, the checkpoint, the snapshot and the file of the
- * voters. Versions up to 0.7 wrote no mark.
+ * voters. Versions up to 0.7 wrote no mark. If all files are old, only a client can tell ({@link ClientMarks}).
  *
  * <p>A closed segment without a successor proves nothing, because a kill between two segments leaves that too. So
  * if there is no mark, the operator has to decide.
@@ -57,6 +57,8 @@ public final class MissingEnd {
   public Optional<String> find() throws IOException {
     if (!isOnlyCopy()) {
       return Optional.empty();
+    } else if (ClientMarks.notedLoss(files).isPresent()) {
+      return ClientMarks.notedLoss(files);
     }
     SegmentFile last = lastSegment();
     long end = last == null ? -1 : last.isOpen() ? last.read(entry -> { }) : last.last();
@@ -127,6 +129,7 @@ public final class MissingEnd {
 
   /** Notes that the operator has cut the log. A mark of a later term outdates every other witness. */
   public void accept() throws IOException {
+    ClientMarks.revoke(files);
     try (EndMark mark = new EndMark(files)) {
       mark.set(TermIndex.valueOf(VoterFiles.termIn(files.directory()).orElse(0) + 1, -1));
     }
