@@ -23,7 +23,7 @@ from .aio_proxy import Found, Proxy, pinned
 from .aio_sharing import Share
 from .aio_states import States
 from .calls import batch, guarded, idempotent, watch, within
-from .comparisons import filling_of, note_stored
+from .comparisons import filling_of
 from .errors import Denied, HoldfastError
 from .keys import given_key, key_for, trimmed
 from .listeners import ListenerNotice
@@ -71,8 +71,7 @@ class _Objects(Objects):
         async def create() -> Found:
             made = await HostOperations(line, HOST).create(type, name, options)
             at = Reference(made["type"], made["name"], made["incarnation"])
-            if fill is not None and filling is not None and made["created"]:
-                note_stored(at, fill[0], fill[1:])
+            if filling is not None and made["created"]:
                 await Proxy(line, at)._send(*filling)
             if name is None:
                 return at, Life(line, at.name), None

@@ -3,7 +3,7 @@ import asyncio
 import contextlib
 from typing import Any, AsyncIterator, Callable, Coroutine, Dict, Generator, List, Optional, Tuple, TypeVar
 
-from .comparisons import COMPARED, Steps, class_to_compare, comparison, has_contents, holding
+from .comparisons import COMPARED, Steps, after_refusal, class_to_compare, comparison, has_contents
 from .errors import CannotCompare, HoldfastError, NoSuchObject, ObjectGone, TooLarge
 from .natives import class_for_isinstance
 from .pages import Pages
@@ -80,7 +80,7 @@ class Proxy:
         """@param is_step: whether it is a step of a comparison, which has the object's turn"""
         if self._making is not None:
             self._found(await self._making())
-        if not is_step and (self._line.turns or args and (holding or rest[ARGUMENTS_AT] == '"')):
+        if not is_step and (self._line.turns or args and rest[ARGUMENTS_AT] == '"'):
             kind = class_to_compare(self._at, op, args)
             if kind is not None or self._prefix in self._line.turns:
                 async with _turn(self._line.turns, self._prefix):
@@ -105,11 +105,11 @@ class Proxy:
             if is_step:
                 raise
             return await self._in_pages(Pages(self._at.type, op, args, refusal))
-        except CannotCompare:
+        except CannotCompare as refusal:
             if is_step or not has_contents(self._at):
                 raise
             async with _turn(line.turns, self._prefix):
-                return await self._in_steps(comparison(None, self._at, op, args, line.session.opener), rest, args)
+                return await self._in_steps(after_refusal(refusal, self._at, op, args, line.session.opener), rest, args)
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result

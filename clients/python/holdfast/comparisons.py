@@ -13,24 +13,19 @@ import sys
 from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Sequence, Tuple
 
 from .actor_names import proxy_type
-from .errors import Cancelled, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
-from .own_equality import (class_like_plain_in, class_that_equals_others, class_with_own_order_in, equals_only_itself,
-                           name_of, unusual_class_in)
+from .errors import Cancelled, CannotCompare, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
+from .own_equality import class_like_plain_in, class_with_own_order_in, equal_no_other_data, name_of, unusual_class_in
 from .values import PLAIN, Opener, Reference, encoded, pickled
 
 MOST_ITEMS = 100_000  # that the client reads of a list for one search
 PREFIXES = (64, 4_096, MOST_ITEMS + 1)  # of a list. Each read is a snapshot, which pages would not be
 MOST_KEYS = 10_000  # each new key reads them all, so filling a dict takes quadratic time up to here
-MOST_HOLDING = 10_000
 # The field of each step, with which the host goes by the data: see Nestable.java. The space tells it from the holder of
 # a lock, which a signal handler cannot send over a spare connection.
 COMPARED = ', "holder":"$compared"'
 
 Args = Tuple[Any, ...]
 Steps = Generator[Tuple[str, Args], Any, Any]  # yields calls, gets their results or errors, and returns the result
-
-# The objects into which this process has put an unusual instance, by name. Even a plain value may equal that.
-holding: Dict[str, type] = {}
 
 ONE, MANY, SEVERAL_SETS, ENTRIES = range(4)  # the shapes of an argument that has keys or items
 Place = Tuple[int, int]  # the position of an argument, and its shape
@@ -50,8 +45,6 @@ KEYS: Dict[str, Dict[str, Place]] = {
             **_each("difference difference_update intersection intersection_update union update", (0, SEVERAL_SETS))}}
 ADDS_KEYS = frozenset("add add_if_absent combine_in_place increment put put_if_absent put_many set setdefault "
                       "symmetric_difference_update update".split())
-NEW_ITEMS: Dict[str, Place] = {"append": (0, ONE), "insert": (1, ONE), "set": (1, ONE), "compare_and_set": (2, ONE),
-                               "extend": (0, MANY), "set_range": (1, MANY), "set_slice": (3, MANY)}
 # The position of the argument that an operation compares with stored values.
 VALUES: Dict[str, Dict[str, int]] = {
     "list": {**_each("contains count index remove", 0), "compare": 1}, "dict": {"compare": 1}}
@@ -119,36 +112,19 @@ def _require_hashable(keys: Sequence[Any]) -> None:
             hash(key)
 
 
-def note_stored(at: Reference, op: str, args: Args) -> None:
-    """Remembers an object that gets unusual keys or items."""
-    place = NEW_ITEMS.get(op) if at.type == "list" else KEYS.get(at.type, {}).get(op) if op in ADDS_KEYS else None
-    if place is None or at.name in holding:
-        return
-    values = _values_at(place, args)  # items may be large, so only keys are searched at every depth
-    kind = class_that_equals_others(values) if at.type == "list" else unusual_class_in(values)
-    if kind is not None and not equals_only_itself(kind):
-        if len(holding) >= MOST_HOLDING:
-            holding.pop(list(holding)[0], None)
-        holding[at.name] = kind
-
-
 def class_to_compare(at: Reference, op: str, args: Args) -> Optional[type]:
     """The class because of which the host cannot answer this call alone; None if it can."""
     type = proxy_type(at)
     if type not in VALUES and type not in KEYS:
         return None
-    if type == "list":
-        note_stored(at, op, args)
-    elif op in KEYS[type]:
+    if op in KEYS.get(type, ()):
         _require_hashable(_values_at(KEYS[type][op], args))
     if op in ("at", "get_at"):
         kind = unusual_class_in(_compared_at_path(args))
         if kind is not None:
             raise _refusal(kind, "a call with a path cannot read the stored values first")
         return None
-    compared = _compared(type, op, args)
-    kind = unusual_class_in(compared)
-    return holding.get(at.name) if kind is None and compared else kind
+    return unusual_class_in(_compared(type, op, args))
 
 
 def _compared(type: str, op: str, args: Args) -> List[Any]:
@@ -214,6 +190,15 @@ def _replaced(place: Place, args: Args, other: Callable[[Any], Any]) -> Args:
     return (*args[:position], given, *args[position + 1:])
 
 
+def after_refusal(refusal: CannotCompare, at: Reference, op: str, args: Args, opener: Opener) -> Steps:
+    """As `comparison`. Nothing is read if the host has only asked about classes that compare as it does."""
+    classes, place = refusal.args[1:], KEYS.get(at.type, {}).get(op)
+    is_all_checked = place is None and op in VALUES.get(at.type, ()) or place is not None and place[1] in (ONE, ENTRIES)
+    if classes and is_all_checked and equal_no_other_data(classes):
+        return (yield op, args)
+    return (yield from comparison(None, at, op, args, opener))
+
+
 def comparison(kind: Optional[type], at: Reference, op: str, args: Args, opener: Opener) -> Steps:
     """The calls that replace one that the host cannot answer alone. Each needs the field COMPARED.
 
@@ -238,7 +223,6 @@ def comparison(kind: Optional[type], at: Reference, op: str, args: Args, opener:
     except _CannotKnow as why:
         raise _refusal(kind, why) from why.__cause__
     result = yield op, args
-    note_stored(at, op, args)
     if expected_size is not None and op in ADDS_KEYS:
         try:
             if (yield from _read("length")) != expected_size:

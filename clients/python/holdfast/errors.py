@@ -107,7 +107,12 @@ class Failed(HoldfastError):
 
 
 class CannotCompare(TypeError):
-    """The answer depends on the classes of the values, which the host does not have. The call had no effect."""
+    """The answer depends on the classes of the values, which the host does not have. The call had no effect.
+
+    Further arguments name the stored classes, if only their equality is in doubt."""
+
+    def __str__(self) -> str:
+        return str(self.args[0]) if self.args else ""
 
 
 class RemoteTraceback(Exception):

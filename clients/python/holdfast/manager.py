@@ -9,7 +9,7 @@ from ._operations import HostOperations
 from .actor_names import Key, actor_at
 from .actor_proxies import OwnActors, proxy_class
 from .calls import guarded
-from .comparisons import filling_of, note_stored
+from .comparisons import filling_of
 from .errors import BadArguments, Denied, HoldfastError, RemoteTraceback, Unavailable
 from .keys import given_key, key_for, key_of as key_of, trimmed  # programs know key_of from here
 from .listeners import ListenerNotice
@@ -50,8 +50,7 @@ class _Objects(Objects):
             proxy = proxy_of(self._line, at, Life(self._line, at.name))
         else:
             proxy = named(self._line, at, Asked(type, options, filling, 0))
-        if fill is not None and filling is not None and made["created"]:
-            note_stored(at, fill[0], fill[1:])
+        if filling is not None and made["created"]:
             proxy._send(*filling)
         return proxy
 

@@ -71,14 +71,26 @@ def _class_in(values: Collection[Any], is_sought: Callable[[Any], bool]) -> Opti
     return None
 
 
-def class_that_equals_others(values: Collection[Any]) -> Optional[type]:
-    """A class among those of these values whose instances may equal a value with other data."""
-    for value in {type(each): each for each in values}.values():
-        kind = type(value)
-        if not (kind in PLAIN or equals_only_itself(kind) or isinstance(value, _BY_NAME) or _is_known(value)
-                or _compares_contents(value)):
-            return kind
+def equal_no_other_data(names: Collection[str]) -> bool:
+    """Whether all these classes are imported, and none has an == that could accept a value of another class.
+
+    A subclass equals its base value, and an enum may equal its value, but the host knows of both."""
+    return all(name in _KNOWN or name in _CONTAINERS or _has_ordinary_equality(_imported(name)) for name in names)
+
+
+def _imported(name: str) -> Any:
+    """None unless this process has that class. The name is the host's, so nothing is imported for it."""
+    parts = name.split(".")
+    for length in range(len(parts) - 1, 0, -1):
+        found = sys.modules.get(".".join(parts[:length]))
+        if found is not None:
+            return functools.reduce(lambda owner, part: getattr(owner, "__dict__", {}).get(part), parts[length:], found)
     return None
+
+
+def _has_ordinary_equality(kind: Any) -> bool:
+    return isinstance(kind, type) and (_compared_fields(kind) is not None or any(
+        kind.__eq__ is base.__eq__ for base in (object, str, bytes, int, float, tuple, list, dict, set, frozenset)))
 
 
 def class_with_own_order_in(items: Collection[Any]) -> Optional[type]:

@@ -487,7 +487,7 @@ class Session:
         wish: Dict[str, Any] = {
             "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
             "lease": int(settings.lease * 1000),
-            "language": "python", "version": OF_CLIENT, "mark": self.mark,
+            "language": "python", "version": OF_CLIENT, "mark": self.mark, "compares": True,
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if not settings.instances or settings.user is not None:  # a user gets no pickles of others

@@ -6,7 +6,7 @@ import weakref
 from typing import Any, Callable, Dict, List, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .comparisons import COMPARED, Steps, class_to_compare, comparison, has_contents, holding, leave_to_host
+from .comparisons import COMPARED, Steps, after_refusal, class_to_compare, comparison, has_contents, leave_to_host
 from .equality import key_in
 from .errors import CannotCompare, HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of, key_of_private_host, salt_of
@@ -125,7 +125,7 @@ class Proxy:
 
     def _call(self, op: str, *args: Any) -> Any:
         rest = f'","args":{encoded(args)}{self._tail}' if args else '"' + self._tail
-        kind = class_to_compare(self._at, op, args) if args and (holding or rest[ARGUMENTS_AT] == '"') else None
+        kind = class_to_compare(self._at, op, args) if args and rest[ARGUMENTS_AT] == '"' else None
         if kind is not None:
             if self._line.waits:
                 return self._in_steps(comparison(kind, self._at, op, args, self._line.opener))
@@ -134,10 +134,11 @@ class Proxy:
             return self._request(op, rest)
         except TooLarge as refusal:
             return self._in_pages(Pages(self._at.type, op, args, refusal))
-        except CannotCompare:
+        except CannotCompare as refusal:
             if not has_contents(self._at):
                 raise
-        return self._in_steps(comparison(None, self._at, op, args, self._line.opener))
+            steps = after_refusal(refusal, self._at, op, args, self._line.opener)
+        return self._in_steps(steps)
 
     def _in_steps(self, steps: Steps) -> Any:
         go_on: Callable[[Any], Any] = steps.send

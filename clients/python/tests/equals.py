@@ -98,6 +98,22 @@ class Tag:
         return hash(self.text)
 
 
+class Version:
+    """It equals a text that is none of its attributes."""
+
+    def __init__(self, *numbers: int) -> None:
+        self.numbers = numbers
+
+    def __str__(self) -> str:
+        return ".".join(map(str, self.numbers))
+
+    def __eq__(self, other: Any) -> bool:
+        return str(self) == str(other)
+
+    def __hash__(self) -> int:
+        return hash(str(self))
+
+
 class Single(NamedTuple):
     only: Any
 

@@ -19,7 +19,7 @@ import holdfast
 from holdfast import aio
 
 from .drop_in import Boss, Clerk, NoBudget, beside, call, office, throw
-from .equals import Color, Job, Level, Single, Suit, Tag, Word, noon
+from .equals import Color, Job, Level, Single, Suit, Tag, Version, Word, noon
 from .host import starts_hosts
 from .marks import also_on
 from .programs import said_by
@@ -75,11 +75,6 @@ def after(proxy: Any, method: str, *args: Any) -> Any:
     return proxy._getvalue()
 
 
-def seen_by_another_process(proxy: Any) -> Any:
-    holdfast.comparisons.holding.clear()
-    return proxy
-
-
 def loop_and_append(items: Any) -> list[Any]:
     return [each for each in items if each != 1 or not items.append(2)]
 
@@ -108,10 +103,13 @@ def outcome(row: Callable[[Any], Any], m: Any) -> Any:
 
 # What a program does, what it gets from CPython, and what it gets from us without a warning.
 ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
-    (lambda m: "tea" in seen_by_another_process(m.list([Word("Tea")])), True, False),
-    (lambda m: "a" in seen_by_another_process(m.list([Tag("a")])), True, True),
-    (lambda m: 1 in seen_by_another_process(m.list([Level.ONE])), True, True),
-    (lambda m: seen_by_another_process(m.dict({Color.RED: 1})).get("red"), 1, 1),
+    (lambda m: "tea" in m.list([Word("Tea")]), True, True),
+    (lambda m: m.list([(Word("Tea"), 1)]).count(("tea", 1)), 1, 1),
+    (lambda m: m.dict({Version(1, 2): "old"}).get("1.2"), "old", "old"),
+    (lambda m: "1.3" in m.list([Version(1, 2), Rank(1)]), False, False),
+    (lambda m: "a" in m.list([Tag("a")]), True, True),
+    (lambda m: 1 in m.list([Level.ONE]), True, True),
+    (lambda m: m.dict({Color.RED: 1}).get("red"), 1, 1),
     (lambda m: "a" in m.dict({Single("a"): 1}), False, TypeError),
     (lambda m: m.dict().setdefault(Rank(1), 1), TypeError, TypeError),
     (lambda m: m.dict().update([((0, Rank(1)), 1)]), TypeError, TypeError),
@@ -200,6 +198,7 @@ class DifferencesTest(unittest.TestCase):
     def test_calls_fail_at_once_when_the_private_host_is_gone(self) -> None:
         def end(m: Any) -> None:
             m._host._jvm.stop_host(pathlib.Path(m._host.directory))  # for the manager, that is a crash
+            m._host._jvm._await_end(pathlib.Path(m._host.directory))
 
         async def with_asyncio() -> None:
             async with aio.Manager(lease=1) as m:

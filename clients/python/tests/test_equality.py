@@ -130,6 +130,13 @@ class EqualityTest(EqualityCase):
             self.assertEqual([(Suit.HEARTS, "suit"), (1, "number"), (Coin.HEADS, "coin")], await now(entries.items()))
             self.assertEqual(2, await now(m.list([Suit.HEARTS, Coin.HEADS, 1]).index(1)))
 
+    async def test_ordinary_classes_among_the_keys_need_no_reading(self) -> None:
+        for m in self.m, self.aio:
+            entries = m.dict({Order(1): 1, Suit.HEARTS: 2, Pair(1, 2): 3})
+            with mock.patch.object(comparisons, "_read", side_effect=AssertionError):
+                await now(entries.set("count", 4))
+                self.assertEqual([False, 4], [await now(entries.contains(Order(2))), await now(entries.get("count"))])
+
     async def test_named_tuples_are_sorted(self) -> None:
         for m in self.m, self.aio:
             items = m.list([Pair(2, 0), Pair(1, 0)])

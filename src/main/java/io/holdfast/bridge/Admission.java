@@ -211,7 +211,7 @@ final class Admission {
     String ending = !request.pickles() || !proved.name().isEmpty() ? Caller.DECLARED_ONLY
         : request.dataOnly() ? Caller.DATA_ONLY : "";
     accept(replyAddress, request, proved, setup.host().sessions().open(request.leaseMs(), proved.name(),
-        client(request), ending, connection), false);
+        client(request), (request.compares() ? Caller.COMPARES : "") + ending, connection), false);
   }
 
   private ClientInfo client(Handshake.Login request) {

@@ -51,10 +51,11 @@ public final class Handshake {
    * @param dataOnly whether the client, although it reads pickles, opens no instances in them
    * @param confirms whether the client confirms answers
    * @param unsetNotes whether it reads the notes on the unset fields of models
+   * @param compares see {@link io.holdfast.model.Caller#COMPARES}
    */
   public record Login(byte[] challenge, byte[] nonce, byte[] key, Optional<Users.UserClaim> claim, String name,
       String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, boolean dataOnly, boolean confirms,
-      boolean unsetNotes, Optional<Resume> resume) {
+      boolean unsetNotes, boolean compares, Optional<Resume> resume) {
   }
 
   /** @param proof shows that the client has the session's secret */
@@ -112,7 +113,7 @@ public final class Handshake {
     }
     return new Login(given, nonce, key, claim, optionalText(body, "name"), optionalText(body, "language"),
         number(body, "lease", DEFAULT_LEASE_MS), number(body, "idle", 0), frameBytes(body), flag(body, "pickles"),
-        flag(body, "data_only"), flag(body, "confirms"), flag(body, "unset_notes"), resume);
+        flag(body, "data_only"), flag(body, "confirms"), flag(body, "unset_notes"), flag(body, "compares"), resume);
   }
 
   /**

@@ -65,8 +65,8 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
   private static final String SET_BACK = "this host has stopped serving, because a client has shown entries that its "
-      + "log lacks: it was started on an old copy of its data directory. Stop it, and start it on the current directory. "
-      + "If that is lost, 'holdfast journal check' says how to accept the loss";
+      + "log lacks: it was started on an old copy of its data directory. Stop it, and start it on the current "
+      + "directory. If that is lost, 'holdfast journal check' says how to accept the loss";
 
   private final JournalDisk disk;
   private final JournalLock lock;

@@ -31,6 +31,10 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static final String DECLARED_ONLY = "-s" + DATA_ONLY;
 
+  /** Comes before those endings if the client can tell how the classes of stored instances compare. */
+  @ApiStatus.Internal
+  public static final String COMPARES = "-c";
+
   private static final Caller ANONYMOUS = new Caller(null, "", Call.NOT_REPEATED, 0);
 
   /**
@@ -58,6 +62,13 @@ public record Caller(String session, String holder, long callId, long floor, lon
   @ApiStatus.Internal
   public static boolean seesOnlyDeclared(String session) {
     return session == null || session.endsWith(DECLARED_ONLY);
+  }
+
+  /** See {@link #COMPARES}. @param session null for none */
+  @ApiStatus.Internal
+  public static boolean comparesInstances(String session) {
+    return session != null && (session.endsWith(COMPARES) || session.endsWith(COMPARES + DATA_ONLY)
+        || session.endsWith(COMPARES + DECLARED_ONLY));
   }
 
   /** A caller without a session. */

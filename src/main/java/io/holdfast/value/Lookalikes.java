@@ -25,7 +25,7 @@ public final class Lookalikes {
   private static final int MOST_LEVELS = 100;
   /** Their classes that are made of one value, such as a path, are no enums. */
   private static final Set<String> LIBRARIES = Set.of("array", "collections", "datetime", "decimal", "fractions",
-      "functools", "ipaddress", "itertools", "numpy", "operator", "pandas", "pathlib");
+      "functools", "ipaddress", "itertools", "numpy", "operator", "pandas", "pathlib", "time", "uuid", "zoneinfo");
 
   private Lookalikes() {
   }
@@ -151,8 +151,12 @@ public final class Lookalikes {
   }
 
   private static boolean mayBeEnum(PythonInstance instance) {
-    int dot = instance.name().indexOf('.');
     return !instance.isNew() && instance.steps().isEmpty() && instance.arguments().size() == 1
-        && isScalar(instance.arguments().get(0)) && dot > 0 && !LIBRARIES.contains(instance.name().substring(0, dot));
+        && isScalar(instance.arguments().get(0)) && isOfApplication(instance);
+  }
+
+  static boolean isOfApplication(PythonInstance instance) {
+    int dot = instance.name().indexOf('.');
+    return dot > 0 && !LIBRARIES.contains(instance.name().substring(0, dot));
   }
 }

@@ -91,7 +91,7 @@ public final class Connections {
     return open(leaseMs, user, client, "", attachment);
   }
 
-  /** As above. @param ending of its id: empty, {@link Caller#DATA_ONLY} or {@link Caller#DECLARED_ONLY} */
+  /** As above. @param ending of its id, which tells what the client can do, such as {@link Caller#DATA_ONLY} */
   public Session open(long leaseMs, String user, ClientInfo client, String ending, Attachment attachment) {
     if (leaseMs < 0 || leaseMs > longestLeaseMs) {
       throw new BadArguments("the lease of a session must be 0 to " + longestLeaseMs + " ms, not " + leaseMs);

@@ -13,7 +13,6 @@ import io.holdfast.types.state.Lifetimes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Hashing;
 import io.holdfast.value.Iteration;
-import io.holdfast.value.Lookalikes;
 import io.holdfast.value.Ordering;
 import io.holdfast.value.Repr;
 import io.holdfast.value.TupleValue;
@@ -96,7 +95,7 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   }
 
   private void merge(Map<Value, Value> more, long ttlMs) {
-    refuseLookalike(entries.withLookalike(more.keySet()));
+    requireComparable(entries, more.keySet());
     if (more.size() > MAX_ENTRIES - entries.size()) {
       requireRoom(entries.size(), more.keySet().stream().filter(key -> find(key) < 0).count());
     }
@@ -273,7 +272,7 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
   @Override
   public Future<Boolean> compare(String operator, Value other) {
     Value own = value();
-    refuseLookalike(Lookalikes.firstIn(List.of(own), other));
+    requireComparable(List.of(own), other);
     return Future.succeededFuture(Ordering.test(own, operator, other));
   }
 
@@ -284,8 +283,8 @@ public final class DictObject extends Nestable<DictFact> implements SharedDict<V
 
   private int find(Value key) {
     int entry = entries.find(Hashing.requireHashable(key));
-    if (entry < 0 && entries.hasLookalikeOf(key)) {
-      refuseLookalike(key);
+    if (entry < 0) {
+      requireAbsent(entries, key);
     }
     return entry;
   }

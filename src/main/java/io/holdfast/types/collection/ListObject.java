@@ -69,14 +69,14 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
   public Future<Boolean> contains(Value item) {
     boolean found = state.items.contains(item);
     if (!found) {
-      refuseLookalike(Lookalikes.firstIn(state.items, item));
+      requireComparable(state.items, item);
     }
     return Future.succeededFuture(found);
   }
 
   @Override
   public Future<Integer> count(Value item) {
-    refuseLookalike(Lookalikes.firstIn(state.items, item));
+    requireComparable(state.items, item);
     return super.count(item);
   }
 
@@ -84,24 +84,24 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
   public Future<Integer> index(Value item, Value start, Value stop) {
     int from = ItemIndex.searchBound(start, state.items.size());
     int to = Math.max(from, ItemIndex.searchBound(stop, state.items.size()));
-    refuseLookalikeBefore(item, state.items.subList(from, to));
+    requireComparableBefore(item, state.items.subList(from, to));
     return super.index(item, start, stop);
   }
 
   @Override
   public Future<Void> remove(Value item) {
-    refuseLookalikeBefore(item, state.items);
+    requireComparableBefore(item, state.items);
     return super.remove(item);
   }
 
-  private void refuseLookalikeBefore(Value item, List<Value> searched) {
+  private void requireComparableBefore(Value item, List<Value> searched) {
     int place = searched.indexOf(item);
-    refuseLookalike(Lookalikes.firstIn(place < 0 ? searched : searched.subList(0, place), item));
+    requireComparable(place < 0 ? searched : searched.subList(0, place), item);
   }
 
   @Override
   public Future<Boolean> compare(String operator, Value other) {
-    refuseLookalike(Lookalikes.firstIn(List.of(value()), other));
+    requireComparable(List.of(value()), other);
     return super.compare(operator, other);
   }
 

@@ -1,13 +1,18 @@
 package io.holdfast.types.collection;
 
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Caller;
 import io.holdfast.types.state.BuiltInObject;
+import io.holdfast.value.InstanceClasses;
 import io.holdfast.value.Lookalikes;
 import io.holdfast.value.Repr;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A list, dict or set: either an object of its own, or a value inside another object that is opened for one operation.
@@ -34,12 +39,46 @@ abstract class Nestable<F> extends BuiltInObject<F> {
   }
 
   /** Refuses the call because this value has a {@link Lookalikes lookalike}. Does nothing for null. */
-  final void refuseLookalike(Value value) {
+  private void refuseLookalike(Value value) {
     if (value != null && !isCompared()) {
       throw new Failed(Lookalikes.REFUSAL, "the host cannot tell whether "
           + Repr.of(Lookalikes.likeness(value), DictObject.MAX_QUOTED) + " equals a value with other data here: that "
           + "depends on a Python class. Use one form for both, such as an enum's value or a time in UTC, or make the "
           + "call outside of a batch with holdfast.Manager(instances=True)");
+    }
+  }
+
+  /** Refuses the call unless the table's data say whether it has these keys. */
+  final void requireComparable(OrderedEntries entries, Collection<Value> keys) {
+    refuseLookalike(entries.withLookalike(keys));
+    refuseClasses(entries.classesThatMayEqual(keys));
+  }
+
+  /** The same for one key that the table does not have. */
+  final void requireAbsent(OrderedEntries entries, Value key) {
+    refuseLookalike(entries.hasLookalikeOf(key) ? key : null);
+    refuseClasses(entries.classesThatMayEqual(List.of(key)));
+  }
+
+  /** The same for values that differ in their data from the sought one, or equal it. */
+  final void requireComparable(List<Value> stored, Value sought) {
+    refuseLookalike(Lookalikes.firstIn(stored, sought));
+    if (asksAboutClasses()) {
+      refuseClasses(InstanceClasses.thatMayEqual(stored, sought));
+    }
+  }
+
+  /** Other clients could do nothing about such a refusal, so the data decide for them. */
+  private boolean asksAboutClasses() {
+    return nested == null && Caller.comparesInstances(caller().session()) && !isCompared();
+  }
+
+  /** The client repeats its call if it finds that these classes, the further arguments, compare as the host does. */
+  private void refuseClasses(Set<String> classes) {
+    if (!classes.isEmpty() && asksAboutClasses()) {
+      String why = "the host cannot tell whether an instance of " + classes.iterator().next() + " equals the value "
+          + "that you seek. Make the call outside of a pipeline or batch, or store plain values";
+      throw new Failed(Lookalikes.REFUSAL, why, Stream.concat(Stream.of(why), classes.stream()).toList(), "");
     }
   }
 

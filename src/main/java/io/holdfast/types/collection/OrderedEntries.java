@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.types.state.UndoLog;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ForeignValue;
+import io.holdfast.value.InstanceClasses;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Lookalikes;
 import io.holdfast.value.PythonNumber;
@@ -19,6 +20,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
@@ -44,6 +47,7 @@ final class OrderedEntries {
   private int size;
   private int[] inBlock; // how many entries each block has; null until an offset is sought among gaps
   private Map<Value, Integer> likenesses; // how many keys have each, apart from its own; null until one has
+  private Map<String, Integer> classes; // how many instances of each are in its keys; null until one is
   private final UndoLog undos;
 
   /** Entries with values. */
@@ -117,7 +121,29 @@ final class OrderedEntries {
     return null;
   }
 
+  /** The classes in its keys whose equality may accept one of these keys that the table does not have. */
+  Set<String> classesThatMayEqual(Collection<Value> given) {
+    if (classes == null || classes.isEmpty()) {
+      return Set.of();
+    }
+    Set<String> all = new TreeSet<>();
+    for (Value key : given) {
+      if (find(key) < 0) {
+        Set<String> others = new TreeSet<>(classes.keySet());
+        InstanceClasses.each(key, others::remove);
+        all.addAll(others);
+      }
+    }
+    return all;
+  }
+
   private void countLikeness(Value key, int more) {
+    if (key instanceof ForeignValue || key instanceof TupleValue || key instanceof SetValue) {
+      InstanceClasses.each(key, name -> {
+        classes = classes == null ? new HashMap<>() : classes;
+        classes.merge(name, more, (before, added) -> before + added == 0 ? null : before + added);
+      });
+    }
     Value likeness = Lookalikes.likeness(key);
     if (likeness != key && !hasNan(key)) {
       likenesses = likenesses == null ? new HashMap<>() : likenesses;
@@ -313,6 +339,7 @@ final class OrderedEntries {
     end = 0;
     size = 0;
     likenesses = null;
+    classes = null;
   }
 
   /** The arrays are about to be replaced: they stay as they are, so undoing needs no copy. */
@@ -325,6 +352,7 @@ final class OrderedEntries {
       int oldEnd = end;
       int oldSize = size;
       Map<Value, Integer> oldLikenesses = likenesses;
+      Map<String, Integer> oldClasses = classes;
       undos.add(() -> {
         keys = oldKeys;
         values = oldValues;
@@ -334,6 +362,7 @@ final class OrderedEntries {
         end = oldEnd;
         size = oldSize;
         likenesses = oldLikenesses;
+        classes = oldClasses;
       });
     }
   }

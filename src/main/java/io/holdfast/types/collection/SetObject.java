@@ -143,8 +143,8 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
 
   private boolean has(Value member) {
     boolean has = entries.find(member) >= 0;
-    if (!has && entries.hasLookalikeOf(member)) {
-      refuseLookalike(member);
+    if (!has) {
+      requireAbsent(entries, member);
     }
     return has;
   }
@@ -202,7 +202,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
         }
       }
     }
-    refuseLookalike(entries.withLookalike(added));
+    requireComparable(entries, added);
     become(List.of(), added);
     return DONE;
   }
@@ -376,7 +376,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
       throw new BadArguments("'operator' is one of | & - ^");
     }
     if (other instanceof SetValue set) {
-      refuseLookalike(entries.withLookalike(set.members()));
+      requireComparable(entries, set.members());
       return set;
     }
     String kind = other.typeName();
@@ -387,7 +387,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
   @Override
   public Future<Boolean> compare(String operator, Value other) {
     if (other instanceof SetValue set) {
-      refuseLookalike(entries.withLookalike(set.members()));
+      requireComparable(entries, set.members());
     }
     return Future.succeededFuture(Ordering.test(value(), operator, other));
   }
@@ -409,7 +409,7 @@ public final class SetObject extends Nestable<SetObject.SetFact> implements Shar
 
   private Set<Value> distinct(Value other) {
     Set<Value> members = other instanceof SetValue set ? set.members() : new LinkedHashSet<>(hashable(other));
-    refuseLookalike(entries.withLookalike(members));
+    requireComparable(entries, members);
     return members;
   }
 
