@@ -123,10 +123,11 @@ class Effects:
         calls = {"then": continuation(actor, then, RESULT, result),
                  "or_else": continuation(actor, or_else, ERROR, Exception)}
         for op in (each["op"] for each in calls.values() if each):
-            if not may_continue(type(actor), op):
+            kind: Any = type(actor)
+            if not may_continue(kind, op):
                 raise TypeError("clients can call %s.%s, and so fake the outcome that it continues. Mark it "
                                 "@holdfast.internal, or @holdfast.internal(False) if they may call it"
-                                % (type(actor).__name__, op))
+                                % (kind.__name__, op))
         return {**calls, "dropped": False}
 
     def cancel_task(self, name: str, replaces: bool = False) -> None:

@@ -106,6 +106,8 @@ class Reader:
 
     def _may_have_been_lenient(self, misfit: Misfit) -> bool:
         known = self.others_at(None)
+        if not known and self.only_looks:  # as for an item of changes_to, whose reader can be told without a loss
+            return False
         if not all(each.get("strict") for each in known):
             return True
         # If neither a change of the class nor a validator explains it, the value is older than the remembered schemas.
