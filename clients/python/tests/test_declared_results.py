@@ -43,7 +43,7 @@ class DeclaredResultsTest(unittest.TestCase):
         self.assertEqual(0, ended.returncode, ended.stderr)
         self.assertEqual(EXPECTED, answers_in(ended.stdout))
         self.assertNotRegex(ended.stderr, "Private|hunter2")
-        self.assertEqual(["holder", "city", "street", "club", "insurer"],
+        self.assertEqual(["city", "street", "club", "insurer"],
                          re.findall("loses the field '(.*?)'", ended.stderr))
 
     @mock.patch.dict(actor_names.defined)  # or later private hosts would run these

@@ -41,9 +41,10 @@ func main() {
 		fmt.Println("python", python.Count, python.Total, python.Due)
 	}
 
-	tree := api.JavaEchoTreeModel{Name: "root", Children: &[]api.JavaEchoTreeModel{{Name: "leaf"}}}
+	leaf := api.JavaEchoTreeModel{Name: "leaf", Children: []api.JavaEchoTreeModel{}}
+	tree := api.JavaEchoTreeModel{Name: "root", Children: []api.JavaEchoTreeModel{leaf}}
 	grown := must(client.CallJavaEchoTreeWithResponse(ctx, key, nil, api.CallJavaEchoTreeJSONRequestBody{Value: tree}))
-	fmt.Println("tree", (*grown.JSON200.Result.Children)[0].Name)
+	fmt.Println("tree", grown.JSON200.Result.Children[0].Name)
 
 	state := must(client.GetPythonEchoStateWithResponse(ctx, key)).JSON200
 	fmt.Println("state", state.Key, *state.State.Total)

@@ -19,7 +19,7 @@ const forJava: JavaEcho.EverythingInput = {
   moment: new Date(0), local: '2026-12-01T10:00', zoned: '2026-12-01T10:00+01:00[Europe/Paris]', day: '2026-12-05',
   opens: '09:30', month: '2026-12', grace: 'PT30S', id: ID, stage: 'open', tags: ['gift'], cells: [{ x: 1, y: 2 }],
   seats: new Map([[7, 'ann']]), by_day: { '2026-12-05': new Uint8Array() }, by_cell: new Map([[Tuple.of(1, 2), 'a']]),
-  shape: { type: 'circle', radius: 0.5 }, anything: null,
+  shape: { type: 'circle', radius: 0.5 }, anything: null, shapes: [], by_flag: {}, by_stage: {}, by_name: {},
 };
 const ofJava = await java.echo(forJava);
 assert.deepEqual([ofJava.large, ofJava.bytes.toString('hex'), ofJava.tags.has('gift'), ofJava.maybe, ofJava.month],
@@ -28,7 +28,8 @@ assert.deepEqual([ofJava.day, ofJava.opens, ofJava.grace, ofJava.id].map(text), 
 assert.equal(ofJava.seats instanceof Map && ofJava.seats.get(7)?.toUpperCase(), 'ANN');
 assert.equal(ofJava.shape.type === 'circle' && ofJava.shape.radius, 0.5);
 assert.deepEqual([ofJava.cells, ofJava.by_flag], [new Set([Tuple.of(1, 2)]), {}]);
-assert.equal((await java.tree({ name: 'root', children: [{ name: 'leaf' }] })).children[0].children.length, 0);
+const leaf = { name: 'leaf', children: [] };
+assert.equal((await java.tree({ name: 'root', children: [leaf] })).children[0].children.length, 0);
 
 await java.keep({ ...ofJava, by_day: {} });
 assert.equal((await holdfast.state('java_echo', 'node')).state?.kept?.moment.getTime(), 0);

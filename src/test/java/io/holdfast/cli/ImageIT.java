@@ -59,7 +59,7 @@ class ImageIT {
         .getJsonObject("config");
 
     Ended version = start(config, root, List.of("--version")).ended();
-    assertThat(version.out()).as("%s", version).singleElement().asString().startsWith("holdfast 0.");
+    assertThat(version.out()).as("%s", version).singleElement().asString().matches("holdfast \\d+\\.\\d+\\.\\d+ .*");
     assertThat(config.getJsonArray("Entrypoint").encode()).as("it would override the user's").doesNotContain("-XX:");
     assertThat(run(directory, root + "/java/bin/java", "-XX:+PrintFlagsFinal", "-version").out())
         .anyMatch(line -> line.matches(".* MaxRAMPercentage += 75\\..*"))

@@ -2,14 +2,17 @@ package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.files.ClientMarks;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.Replays;
@@ -54,7 +57,10 @@ class OldDiskIT {
     host.stop();
     LogFiles.deleteAll(host.data());
     Files.move(directory.resolve("old"), host.data());
-    host.start().awaitNext(STOPPED);
+    try (LogLines log = new LogLines(DiskJournal.class).quiet()) {
+      host.start().awaitReady();
+      until("the proof", () -> log.messages().stream().anyMatch(line -> line.contains(STOPPED)));
+    }
   }
 
   @Test

@@ -109,8 +109,12 @@ record PastClass(VersionChange change, Holder holder, boolean isJava, boolean is
     return (isStrict ? "strict_" : "lax_") + change.name() + "_" + holder.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the source of the first or the second version. */
-  String source(int version) {
+  /**
+   * Returns the source of the first or the second version.
+   *
+   * @param isCurrent whether it is for the present build, and so has taken the upgrade steps of the changelog
+   */
+  String source(int version, boolean isCurrent) {
     Shape shape = version == 1 ? change.first() : change.second();
     Map<String, String> inner = parts(shape);
     Map<String, String> parts = parts(holder.path.isEmpty() ? shape : shape.nested());
@@ -125,25 +129,22 @@ record PastClass(VersionChange change, Holder holder, boolean isJava, boolean is
       parts.put("declarations", inner.get("declarations") + line(shape, inner));
     }
     boolean upgrades = holder == Holder.RAISED && version == 2;
-    return isJava ? java(parts, upgrades) : python(parts, upgrades);
+    parts.put("continues", !isCurrent ? "" : isJava ? "@Internal(false)" : "@holdfast.internal(False)");
+    return isJava ? java(parts, upgrades, isStrict || isCurrent) : python(parts, upgrades);
   }
 
-  private String java(Map<String, String> parts, boolean upgrades) {
+  private String java(Map<String, String> parts, boolean upgrades, boolean hasReferences) {
     parts.put("strict", isStrict ? "@Strict" : "");
     parts.put("upgrade", !upgrades ? ""
         : "protected Item upgrade(long from, Map<String, Object> old) { return new Item(" + parts.get("expects")
         + "); }");
     String arguments = parts.get("arguments").substring(", ".length());
-    parts.putAll(Map.of("callOfTake", call("Calls", parts.get("take"), arguments),
-        "callOfTask", call(id() + "_tasks", parts.get("take"), arguments),
-        "callOfGot", call("Calls", "got", "new Item(" + arguments + ")"),
-        "callOfGate", call("Calls", "gotAny", "\"open\"")));
+    String call = hasReferences ? "%s::%s, %s" : "(%s target) -> target.%s(%s)"; // version 0.4 needs a lambda
+    parts.putAll(Map.of("callOfTake", call.formatted("Calls", parts.get("take"), arguments),
+        "callOfTask", call.formatted(id() + "_tasks", parts.get("take"), arguments),
+        "callOfGot", call.formatted("Calls", "got", "new Item(" + arguments + ")"),
+        "callOfGate", call.formatted("Calls", "gotAny", "\"open\"")));
     return VersionSources.fill(PastProgram.TABLE.resolve("row.java.template"), parts);
-  }
-
-  /** Version 0.4 needs a lambda, and a strict class refuses it. */
-  private String call(String type, String method, String arguments) {
-    return (isStrict ? "%s::%s, %s" : "(%s target) -> target.%s(%s)").formatted(type, method, arguments);
   }
 
   private String python(Map<String, String> parts, boolean upgrades) {

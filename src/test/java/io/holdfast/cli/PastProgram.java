@@ -46,7 +46,12 @@ record PastProgram(Path work, String classPath, String python, Map<String, Strin
 
   /** Returns the answers of this build, with those classes and the data of the release. */
   Map<String, String> replay(String release, List<String> ids) throws Exception {
-    run(List.of("tar", "-xzf", file(release, ".tar.gz").toString()));
+    run(List.of("tar", "-xzf", file(release, ".tar.gz").toString(), "data"));
+    build(classes(release).stream().filter(each -> ids.contains(each.id())).toList(), 2, true);
+    return answer(ids);
+  }
+
+  private Map<String, String> answer(List<String> ids) throws Exception {
     Files.write(work.resolve("rows"), ids);
     play("v2", "answer");
     return answers(work.resolve("answers"));
@@ -55,28 +60,28 @@ record PastProgram(Path work, String classPath, String python, Map<String, Strin
   private void record(String release) throws Exception {
     List<String> ids = classes(release).stream().map(PastClass::id).toList();
     Files.write(work.resolve("rows"), ids);
-    build(classes(release), 1);
+    build(classes(release), 1, false);
     play("v1", "store");
-    build(classes(release), 2);
+    build(classes(release), 2, false);
     play("v2", "change");
     Files.createDirectories(TABLE.resolve(release));
     run(List.of("tar", "--sort=name", "--owner=0", "--group=0", "--exclude=*lock", "--exclude=*.java", "-I", "gzip -9n",
         "-cf", file(release, ".tar.gz").toString(), "rows", "v2", "data"));
     Map<List<String>, String> questions = new HashMap<>();
-    replay(release, ids).forEach((cell, answer) -> questions.merge(
+    answer(ids).forEach((cell, answer) -> questions.merge(
         List.of(cell.split(" ")[0], answer.startsWith(FAILS) ? FAILS : answer), cell.split(" ")[1],
         (some, next) -> some + "," + next));
     Files.write(file(release, ".txt"), questions.entrySet().stream()
         .map(each -> String.join(" ", each.getKey().get(0), each.getValue(), each.getKey().get(1))).sorted().toList());
   }
 
-  private void build(List<PastClass> classes, int version) throws Exception {
+  private void build(List<PastClass> classes, int version, boolean isCurrent) throws Exception {
     Path home = Files.createDirectory(work.resolve("v" + version));
     List<String> javac = new ArrayList<>(List.of("javac", "-J-XX:TieredStopAtLevel=1", "-g:none", "-parameters",
         "-proc:none", "-cp", classPath, "-d", home.toString(), TABLE.resolve("Past.java").toString()));
     for (PastClass each : classes) {
       Path source = home.resolve(each.id() + (python == null ? ".java" : ".py"));
-      javac.add(Files.writeString(source, each.source(version)).toString());
+      javac.add(Files.writeString(source, each.source(version, isCurrent)).toString());
     }
     if (python == null) {
       run(javac);

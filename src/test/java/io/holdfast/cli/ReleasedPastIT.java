@@ -30,8 +30,9 @@ class ReleasedPastIT {
   private static final String ALL = ".*";
   private static final String USUAL = "lax_(undo_add_and_set_(model|record_in_bean)|add_(flag|optional)_raised"
       + "|(replace|add_list|add_factory|same_time)_plain|same_optional_model)";
-  /** These ask how a lenient class searched, wrote and was called, and not for what it has stored. */
-  private static final String OF_LENIENCE = "lax_\\w+ (find.*|raw.*|call|rewritten|any|new_any)";
+  /** These ask how clients saw a lenient class, and how it wrote. Now it does so as its strict twin does. */
+  private static final String OF_LENIENCE =
+      "lax_\\w+ (find.*|raw.*|typed|stream|entries|call|rewritten|any|new_any)";
 
   /** A line of {@code differences.txt}. */
   private record Difference(String run, String cells, String was, String is) {

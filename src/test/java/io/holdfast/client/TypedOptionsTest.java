@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.Closing;
@@ -67,13 +68,10 @@ class TypedOptionsTest {
     for (SharedLimiter visitor : List.of(objects.withIdleTtl(Duration.ofHours(1)).limiter("ann", 1, 3_600_000),
         objects.limiter("bob", new LimiterOptions().setLimit(1).setPer(Duration.ofHours(1))
             .setIdleTtl(Duration.ofHours(1))))) {
-      visitor.acquire().await();
+      visitor.available().await(); // a permit in use would keep it
       String name = objects.reference(visitor).await().name();
       objects.call(name, "expire_after", 1, true).await();
-      boolean isThere;
-      do {
-        isThere = objects.host().find(name).map(true).otherwise(false).await();
-      } while (isThere);
+      until("its end", () -> objects.host().find(name).map(false).otherwise(true).await());
       assertThat(visitor.acquire().await()).isTrue();
       assertThat(objects.describe(name).await().entries()).containsEntry(Value.of("ttl_idle"), Value.of(true))
           .containsEntry(Value.of("ttl_ms"), Value.of(3_600_000));
