@@ -101,7 +101,7 @@ class EqualityTest(EqualityCase):
                 for op, arguments in ((op, each) for names, each in calls.items() for op in names.split()):
                     with self.subTest(kind=kind, op=op, equal=equal), self.assertRaisesRegex(TypeError, "cannot tell"):
                         proxy._send(op, encoded(arguments(equal, other)))
-                self.assertEqual([True, False], [proxy._send("contains", encoded((each,))) for each in (stored, other)])
+                self.assertEqual([True, False], [proxy.contains(each) for each in (stored, other)])
 
     def test_so_it_does_for_as_long_as_it_has_that_value(self) -> None:
         entries = self.m.dict({Color.RED: 1, Color.BLUE: 2})
@@ -109,8 +109,8 @@ class EqualityTest(EqualityCase):
             together.clear()
             together.get_item("none")
         del entries[Color.BLUE]
-        self.assertFalse(entries._send("contains", '["blue"]'))
-        self.assertRaisesRegex(TypeError, "cannot tell", entries._send, "contains", '["red"]')
+        self.assertRaisesRegex(TypeError, "an instance of tests.equals.Color", entries._send, "contains", '["blue"]')
+        self.assertRaisesRegex(TypeError, "cannot tell whether 'red'", entries._send, "contains", '["red"]')
         entries.clear()
         self.assertFalse(entries._send("contains", '["red"]'))
 

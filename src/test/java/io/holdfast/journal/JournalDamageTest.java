@@ -259,13 +259,13 @@ class JournalDamageTest extends JournalOnDisk {
     List<Long> starts = new ArrayList<>();
     SegmentFile.of(closed).scan(entry -> starts.add(entry.at()));
     Files.delete(lastSegment());
-    Files.delete(files("last-entry").get(0)); // nothing shows any more that something is missing, but its name
+    Files.delete(files("last-entry").get(0));
     try (FileChannel channel = FileChannel.open(closed, StandardOpenOption.WRITE)) {
       channel.truncate(starts.get(starts.size() - 1));
     }
     DiskJournal refused = open(options());
     assertThatThrownBy(() -> await(refused.start(new MemoryReplica()), "the start")).isInstanceOf(BadJournal.class)
-        .hasMessageContaining(closed.getFileName().toString()).hasMessageContaining("in its name");
+        .hasMessageContaining(closed.getFileName().toString()).hasMessageContaining("lost its end");
   }
 
   private void remove(Path root) throws IOException {
