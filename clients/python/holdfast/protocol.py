@@ -33,6 +33,7 @@ LONG_BYTES = 1 << 20  # a longer frame is converted without a further copy of th
 MOST_BEHIND = 1_000  # answers that the host remembers because an earlier call still waits
 MOST_OPEN = 1_000
 HANDSHAKE_S = 10.0
+MARK_S = 2.0  # how old the mark of the log may get while calls are made
 TICK_S = 1.0  # how often a client looks at the time
 GOODBYE_S = 2.0  # how long to try to end the session, so that the host releases at once what it holds
 GOODBYE = "-3"  # the reply address
@@ -594,7 +595,7 @@ class Session:
         @param silence: after which a connection is dead"""
         now = time.monotonic()
         # also while answers come, because only a pong says whether the host reaches a leader, or brings a new mark
-        period = max(0.5, min(4.0, self.settings.lease / 16)) if self.node else 4.0
+        period = max(0.5, min(4.0, self.settings.lease / 16)) if self.node else MARK_S
         is_due = bool(self.node or self.mark) and now - self.ponged >= period
         return not self.pinged and (is_due or now - self.confirmed >= min(silence, self.settings.idle or silence) / 3)
 

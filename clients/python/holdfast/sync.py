@@ -22,7 +22,7 @@ from .listeners import Listeners
 from .lookout import POLL_S, Lookout
 from .outages import tell
 from .processes import Spread, close_at_exit, connections
-from .protocol import (GOODBYE_S, HANDSHAKE_S, PING, Call, Frames, Session, Settings, cancel, goodbye,
+from .protocol import (GOODBYE_S, HANDSHAKE_S, MARK_S, PING, Call, Frames, Session, Settings, cancel, goodbye,
                        prefix_of, undo_of)
 from .streams import QUIET_S, Plain, converse, readable, stream_of
 from .values import Opener
@@ -165,6 +165,9 @@ class Connection:
                     call.sent = call.created
                     if hold and len(stream.held) + len(frame) < MOST_HELD:
                         stream.held += frame
+                    elif session.mark and call.created - session.ponged > MARK_S and not session.pinged:
+                        session.pinged = call.created  # no thread of ours may be there to fetch a new mark
+                        self._send(stream, PING + frame)
                     else:
                         self._send(stream, frame)
                 except BaseException:  # a signal; it may not have been sent

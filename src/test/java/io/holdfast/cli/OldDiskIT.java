@@ -105,6 +105,12 @@ class OldDiskIT {
   void eachClientShowsWhatItHasSeen(String language) throws Exception {
     try (CommandRun client = start(language)) {
       client.awaitLine("2");
+      if (!language.equals("node")) { // a copy from within its session, so that only a later mark proves the loss
+        LogFiles.deleteAll(directory.resolve("old"));
+        Replays.copy(host.data(), directory.resolve("old"));
+        client.type("\n");
+        client.awaitLine("marked");
+      }
       startOnTheCopy();
       assertThat(host.run("call", "invoices", "add", "1").text()).contains(STOPPED);
     }
@@ -122,13 +128,27 @@ class OldDiskIT {
     String code = language.equals("python") ? """
         import holdfast
         m = holdfast.Manager("%s", authkey=b"%s")
-        print(m.find("invoices").get(), flush=True)
+        invoices, session = m.find("invoices"), m._line.session
+        print(invoices.get(), flush=True)
+        input()
+        invoices.add()
+        first = session.mark
+        while session.mark == first:
+            invoices.add()
+        print("marked", flush=True)
         m.named("never").Queue().get()
         """ : """
         import asyncio, holdfast.aio
         async def main():
             async with holdfast.aio.Manager("%s", authkey=b"%s") as m:
-                print(await (await m.find("invoices")).get(), flush=True)
+                invoices, session = await m.find("invoices"), m._line.session
+                print(await invoices.get(), flush=True)
+                await asyncio.to_thread(input)
+                await invoices.add()
+                first = session.mark
+                while session.mark == first:
+                    await invoices.add()
+                print("marked", flush=True)
                 await asyncio.Event().wait()
         asyncio.run(main())
         """;

@@ -15,7 +15,7 @@ public final class RecoverAdvice {
   static BadJournal refusal(LogFiles files, String problem) throws IOException {
     return new BadJournal(problem + ". Nothing was changed. Run 'holdfast journal check', and restore the log from a "
         + "backup. Or accept the loss with '" + command(files, files.lastReachable()) + "', which keeps a copy of "
-        + "what it removes");
+        + "what it removes. Then export and import the journal, so that no number is issued twice");
   }
 
   /** @param to the last entry to keep */
