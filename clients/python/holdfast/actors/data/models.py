@@ -20,6 +20,7 @@ from .pickles import StandIn
 
 _DEEPEST = 64  # of a host's JSON
 _RULES = "value_error", "assertion_error", "datetime_future", "date_future"  # among the types of pydantic's errors
+_OF_SCHEMA = "missing", "enum", "literal_error", "union_tag_invalid"
 _FIELDS_SET = operator.attrgetter("__pydantic_fields_set__")
 # Models that are equal in these are equal for pydantic, whose own comparison takes several times as long.
 _COMPARED = operator.attrgetter("__class__", "__dict__", "__pydantic_private__", "__pydantic_extra__")
@@ -30,6 +31,7 @@ class Invalid(TypeError):
 
     problems: List[Tuple[List[str], str]] = []  # the path of each part, and why it was refused
     may_have_aged = False  # whether a rule has refused it that may have accepted it earlier
+    is_of_schema = False  # whether the class's schema excludes it, too. That has no validators and constraints
 
 
 @contextlib.contextmanager
@@ -45,6 +47,7 @@ def _invalid(name: str, error: Any) -> Invalid:
     invalid = Invalid("%s: %s" % (name, "; ".join(".".join(path) + ": " * bool(path) + why for path, why in problems)))
     invalid.problems = problems
     invalid.may_have_aged = any(each["type"] in _RULES for each in error.errors())
+    invalid.is_of_schema = any(each["type"] in _OF_SCHEMA or each["type"].endswith("_type") for each in error.errors())
     return invalid
 
 

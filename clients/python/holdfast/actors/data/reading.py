@@ -111,7 +111,7 @@ class Reader:
         if not all(each.get("strict") for each in known):
             return True
         # If neither a change of the class nor a validator explains it, the value is older than the remembered schemas.
-        return not isinstance(misfit.__cause__, Invalid) and all(
+        return (not isinstance(misfit.__cause__, Invalid) or misfit.__cause__.is_of_schema) and all(
             all(each.get(part) == known[0].get(part) for part in ("state", "entries"))
             and all(known[0].get("$defs", {}).get(name, node) == node for name, node in each.get("$defs", {}).items())
             for each in known)
