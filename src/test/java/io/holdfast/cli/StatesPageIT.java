@@ -191,7 +191,7 @@ class StatesPageIT {
     edit("many", "\"" + MARKUP + "\"");
     press("Review changes", ".question", "1 change");
     assertThat(browser.texts(".question del, .question ins")).containsExactly("1", '"' + MARKUP + '"');
-    press("Save", ".question .alarm", "does not fit its class");
+    press("Save", ".question .alarm", "'count' takes a whole number");
     assertFitsEverywhere("difference");
     browser.type(Keys.ESCAPE);
     edit('"' + MARKUP + '"', "7");
