@@ -17,7 +17,6 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
-import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.math.BigDecimal;
@@ -111,7 +110,7 @@ class StateSearchTest {
   void aFloatEqualsTheNumberThatWasWrittenForIt() {
     assertThat(StateCondition.of(List.of(Value.of("rate=0.1"), Value.of("rate<=0.1"), Value.of("rate>0.09")),
         new ClassView("rated", new CallSchemas().ofActor(TypeModel.of(AnyActor.class),
-            StateModel.ofActor(Rated.class, Rated.class), Map.of(), List.of()), List.of(), new Warnings())))
+            StateModel.ofActor(Rated.class, Rated.class), Map.of(), List.of()), List.of())))
         .allMatch(each -> each.holdsFor(new StateSet(1, DictValue.of("rate", (double) 0.1f))));
   }
 

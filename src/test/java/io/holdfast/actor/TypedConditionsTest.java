@@ -16,7 +16,6 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.CallSchemas;
 import io.holdfast.schema.ClassSchema;
-import io.holdfast.schema.Warnings;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
@@ -76,8 +75,6 @@ class TypedConditionsTest {
           List.of(), Map.of(), Map.of(), new Cash(5), ZonedDateTime.parse("2026-12-01T10:30Z"),
           YearMonth.of(2026, 10))));
 
-  private final Warnings warnings = new Warnings();
-
   private static ClassSchema schema() {
     return new CallSchemas().ofActor(TypeModel.of(AnyActor.class), StateModel.ofActor(Parcel.class, Parcel.class),
         Map.of(), List.of());
@@ -85,7 +82,7 @@ class TypedConditionsTest {
 
   private String found(Object where) {
     StateCondition condition = StateCondition.of(List.of(JavaValues.toValue(where)),
-        new ClassView("parcel", schema(), List.of(), warnings)).get(0);
+        new ClassView("parcel", schema(), List.of())).get(0);
     String keys = PARCELS.keySet().stream()
         .filter(key -> condition.holdsFor(new StateSet(1, (DictValue) JavaValues.toValue(PARCELS.get(key)))))
         .collect(Collectors.joining());
@@ -136,7 +133,6 @@ class TypedConditionsTest {
       """)
   void aConditionFindsWhatTheClassWouldSee(String condition, String keys) {
     assertThat(found(condition)).isEqualTo(keys);
-    assertThat(warnings.list()).isEmpty();
   }
 
   @ParameterizedTest
@@ -200,7 +196,7 @@ class TypedConditionsTest {
     ClassSchema schema = ClassSchema.parse(ValueJson.fromText("""
         {"operations": {}, "state": {"properties": {"at": {%s}}}}""".formatted(field)));
     StateCondition condition = StateCondition.of(List.of(ValueJson.fromText(where)),
-        new ClassView("visit", schema, List.of(schema), warnings)).get(0);
+        new ClassView("visit", schema, List.of(schema))).get(0);
     List<Boolean> found = Stream.of(stored).map(at -> condition.holdsFor(
         new StateSet(1, at == null ? DictValue.of() : DictValue.of("at", ValueJson.fromText(at))))).toList();
     condition.requireSensible(Set.of());

@@ -136,14 +136,6 @@ class SearchContractTest {
   }
 
   @Test
-  void aTextThatLooksLikeAFurtherInGetsAWarning() throws IOException {
-    ActorKit<Purchase> kit = ActorKit.of(PlainPurchase.class, "a");
-    fill(key -> kit.actor(Purchase.class, key));
-    kit.states(Bought.class).where("tags=x and items in [2]").totals();
-    assertThat(kit.warnings()).anyMatch(each -> each.contains("Give each condition by itself"));
-  }
-
-  @Test
   void aCursorThatIsDamagedOrOfAnotherSearchIsRefused() throws IOException {
     ActorKit<Purchase> kit = ActorKit.of(PlainPurchase.class, "a");
     fill(key -> kit.actor(Purchase.class, key));

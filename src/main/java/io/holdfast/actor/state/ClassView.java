@@ -9,7 +9,6 @@ import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.Scalar;
-import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -18,34 +17,31 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ClassView {
   /** Without a class, all is compared as it is stored. */
-  public static final ClassView NONE = new ClassView("", null, List.of(), new Warnings());
+  public static final ClassView NONE = new ClassView("", null, List.of());
 
   final ClassSchema schema; // null without a class
   final long version; // 0 if any will do
   final boolean isOfPlainClass; // which converts no states
   private final String type;
-  private final Warnings warnings;
   private final ReadPolicy reader;
   private StateSet last;
   private DictValue lastRead;
 
-  /** Takes the schemas that the type has had, and the warnings of its class. */
-  public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
-    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings);
+  /** Takes the schemas that the type has had. */
+  public ClassView(String type, ClassSchema schema, List<ClassSchema> known) {
+    this(type, schema, schema == null ? 0 : schema.version(), schema, known);
   }
 
   /** The view of any version. Its schema may be null. */
   ClassView(ReaderVersions call, ClassSchema schema, long version) {
-    this(call.type, schema, version, call.running, call.known, call.warnings);
+    this(call.type, schema, version, call.running, call.known);
   }
 
-  private ClassView(String type, ClassSchema schema, long version, ClassSchema running, List<ClassSchema> known,
-      Warnings warnings) {
+  private ClassView(String type, ClassSchema schema, long version, ClassSchema running, List<ClassSchema> known) {
     this.version = version;
     isOfPlainClass = running != null && running.isOutline();
     this.type = type;
     this.schema = schema;
-    this.warnings = warnings;
     reader = new ReadPolicy(ReadFor.SEARCH, ReadPolicy.among(known, ClassSchema::state));
   }
 
@@ -100,12 +96,6 @@ public final class ClassView {
   private static boolean isFinal(StatePart part) {
     return part.value() != null && (part.type().core() instanceof Scalar
         || part.type().core() instanceof Constants constants && constants.has(part.value()));
-  }
-
-  void warn(String why) {
-    if (schema != null) {
-      warnings.add("A search may have found the wrong actors, because " + why + ".");
-    }
   }
 
   private BadArguments cannotTell(StatePath path, String why) {

@@ -397,8 +397,9 @@ public final class StateCondition {
       throw new BadArguments("'" + path + "' would be compared with exactly the text " + value + ". Text has double "
           + "quotes or none, null is in lower case, and there are no patterns. If you mean this text, put it in double "
           + "quotes");
-    } else if (FURTHER_IN.matcher(value.word).find()) { // ordinary text may look like that
-      view.warn("it has taken a further 'in' as part of a text. Give each condition by itself");
+    } else if (FURTHER_IN.matcher(value.word).find()) {
+      throw new BadArguments("the value " + value + " of '" + path + "' seems to have a further condition. Give each "
+          + "condition by itself, as in --where A --where B. If it is text, put it in double quotes");
     }
   }
 }

@@ -107,7 +107,7 @@ public final class StateFilter {
   /** In the order in which they are tried. The first also takes the conditions that fit none. */
   private List<ClassView> views() {
     if (versions.ofPlainClass != null) {
-      return List.of(new ClassView(versions.type, versions.ofPlainClass, List.of(), versions.warnings));
+      return List.of(new ClassView(versions.type, versions.ofPlainClass, List.of()));
     }
     List<ClassSchema> all = new ArrayList<>(versions.known);
     Collections.reverse(all);

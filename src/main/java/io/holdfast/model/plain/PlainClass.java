@@ -37,13 +37,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides which public methods of a class can be called from another process, and why the others cannot. */
 @ApiStatus.Internal
 public final class PlainClass {
-  private static final Logger log = LoggerFactory.getLogger(PlainClass.class);
   /** Among the exposed names, this asks for every method, and says that calls may overlap while one waits. */
   private static final String EVERY = "*";
   /** Python's proxies put the names into source code. */
@@ -120,8 +117,8 @@ public final class PlainClass {
     }
     exposed.stream().filter(name -> !name.equals(EVERY)).sorted().forEach(name -> requireCallable(name, all));
     if (generic.isTypeOrSubTypeOf(IdentityHashMap.class)) {
-      log.warn("{} compares its keys by identity, but the arguments of a call are copies, so callers will not find "
-          + "most keys; share a HashMap instead", type.getName());
+      throw new IllegalArgumentException(type.getName() + " compares its keys by identity, but the arguments of a "
+          + "call are copies, so callers would not find most keys; share a HashMap instead");
     }
     for (String name : this.reading) {
       if (callable.stream().noneMatch(each -> each.form().method().getName().equals(name))) {

@@ -1,9 +1,8 @@
 package io.holdfast.client.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.kit.LogLines;
-import io.holdfast.model.plain.PlainClass;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicMarkableReference;
@@ -56,10 +55,7 @@ class ExpectedValuesTest extends WithHost {
   }
 
   @Test
-  void aMapOfIdentitiesGetsAWarning() {
-    try (LogLines log = new LogLines(PlainClass.class)) {
-      share(new IdentityHashMap<>());
-      assertThat(log.messages()).singleElement().asString().contains("by identity");
-    }
+  void aMapOfIdentitiesIsRefused() {
+    assertThatThrownBy(() -> share(new IdentityHashMap<>())).hasMessageContaining("by identity");
   }
 }
