@@ -73,6 +73,7 @@ final class Forwarder {
     final Set<Trip> calls = new HashSet<>();
     volatile int stalled; // how many wait for a leader or a place; each counts until it has taken its next step
     volatile Future<?> move; // null unless the object moves, which takes at least until this is complete
+    volatile boolean hasReturns; // calls that were sent before its latest move come back
   }
 
   private final Leadership leadership;
@@ -126,7 +127,7 @@ final class Forwarder {
     if (isStalled(name) && !peers.hasElections() && !(clock.isCurrent() && isSendingOn)) {
       new Trip(call).await(Reason.LEADER); // behind those that were made while its place was unknown
       return;
-    } else if (isChangingPlace && !clock.isCurrent() || isMoving(name)) { // since the router has asked
+    } else if (isChangingPlace && !clock.isCurrent() || awaitsReturns(name)) { // since the router has asked
       new Trip(call).await(Reason.MOVE);
       return;
     }
@@ -158,7 +159,10 @@ final class Forwarder {
   /** The object has come to the node that {@link ObjectPlaces} names. New calls must not overtake earlier ones. */
   void moved(String name) {
     if (!name.isEmpty() && hasEarlierCalls(name)) {
-      moves(name, Future.succeededFuture());
+      synchronized (this) {
+        queues.computeIfAbsent(name, first -> new ObjectQueue()).hasReturns = true;
+        moves(name, Future.succeededFuture());
+      }
     }
   }
 
@@ -330,6 +334,11 @@ final class Forwarder {
   private boolean isMoving(String name) {
     ObjectQueue queue = queues.isEmpty() ? null : queues.get(name);
     return queue != null && queue.move != null && !(queue == following && clock.isCurrent());
+  }
+
+  private boolean awaitsReturns(String name) {
+    ObjectQueue queue = queues.isEmpty() ? null : queues.get(name);
+    return queue != null && queue.hasReturns && isMoving(name);
   }
 
   /** Whether calls of the object wait for a leader or a place, or are at a node that no longer has it. */
