@@ -70,6 +70,18 @@ class OwnCallsContractTest extends ContractHost {
 
   @ParameterizedTest
   @EnumSource
+  void aWorkersChainEntersAgainOnWhicheverThreadItRuns(Entrance entrance) {
+    ContextInternal worker = ((VertxInternal) vertx()).createWorkerContext();
+    for (Reentrant lock : reentrantLocks(connect(entrance), "worker-" + entrance)) {
+      for (int level = 0; level < 5; level++) {
+        await(on(worker, lock.enter));
+      }
+      assertThat(failureOf(on(worker.duplicate(), lock.enter))).isInstanceOf(NotOwner.class);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void readersShareAProxyButNoWriterJoinsThem(Entrance entrance) {
     SharedRwLock lock = connect(entrance).rwlock("readers-" + entrance);
     await(lock.acquireRead());

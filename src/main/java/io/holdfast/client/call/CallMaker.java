@@ -152,7 +152,15 @@ public final class CallMaker {
     keys.removeIf(key -> key instanceof Reference host && host.found().succeeded()
         && host.found().result().name().isEmpty() || key.equals("")); // the batch itself is a call of the host
     Promise<Object> answer = promise(terms);
-    batches.run(keys, () -> batch.apply(terms.offContext())).onComplete(answer);
+    boolean waits = keys.stream().anyMatch(key -> batches.lineOf(key) != null);
+    long deadline = deadline(terms, Wait.none());
+    batches.run(keys, () -> {
+      long sentMs = nowMs();
+      return !waits || deadline == Call.NO_DEADLINE ? batch.apply(terms.offContext())
+          : sentMs < deadline ? batch.apply(terms.offContext().withTimeout(deadline - sentMs))
+          : Future.failedFuture(new Timeout("the deadline of the batch passed before it was sent: the host has not "
+              + "answered an earlier batch of one of its objects"));
+    }).onComplete(answer);
     return answer.future();
   }
 

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.types.Grant;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Keeps others from entering a reentrant lock through the proxy that holds it. The host cannot, because it knows only
- * the proxy. A <em>strand</em> is a thread or, on an event loop, a context. Thread-safe.
+ * the proxy. A <em>strand</em> is the context of a handler, or else a thread. Thread-safe.
  */
 @ApiStatus.Internal
 public final class Reentry {
@@ -49,8 +50,10 @@ public final class Reentry {
   }
 
   private static Object strand() {
-    Context context = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;
-    return context != null ? context : Thread.currentThread();
+    Context context = Vertx.currentContext();
+    // A worker's handlers run one at a time, but on any thread of the pool. Blocking code of an event loop does not.
+    return context != null && (Context.isOnEventLoopThread() || context.threadingModel() == ThreadingModel.WORKER
+        || context.threadingModel() == ThreadingModel.VIRTUAL_THREAD) ? context : Thread.currentThread();
   }
 
   /** Makes a call of the lock, unless it would let a second strand in. */
