@@ -95,7 +95,7 @@ final class Invocation {
   Future<Value> acquire(Value... arguments) {
     return operation("acquire", arguments).map(granted -> {
       if (granted.truth() && LockAdapters.isShared(referent)) {
-        holder.acquired(referent.object().name(), ident);
+        holder.acquired(referent.object().name(), ident, LockAdapters.isExclusive(referent));
       }
       return granted;
     });

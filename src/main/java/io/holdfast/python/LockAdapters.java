@@ -28,6 +28,10 @@ final class LockAdapters {
         && (LOCKS.contains(referent.object().type()) || SEMAPHORES.contains(referent.object().type()));
   }
 
+  static boolean isExclusive(Referent referent) {
+    return LOCKS.contains(referent.object().type());
+  }
+
   static Adapter lock() {
     return Adapter.of("Lock", ACQUIRER)
         .made("lock(*others)", LockAdapters::makeLock)

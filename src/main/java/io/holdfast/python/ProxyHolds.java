@@ -63,8 +63,13 @@ final class ProxyHolds {
       this.callers = callers;
     }
 
-    void acquired(String lock, String ident) {
+    /** @param isExclusive then an operator has taken it away from whoever is still noted as its holder */
+    void acquired(String lock, String ident, boolean isExclusive) {
+      List<Holder> former;
       synchronized (ProxyHolds.this) {
+        former = !isExclusive ? List.of()
+            : holders.getOrDefault(lock, Set.of()).stream().filter(other -> other != this && other.hasNoProxy())
+                .toList();
         if (!isClosed) {
           acquirers.removeIf(each -> each != null && each.count == 0);
           acquirers.add(proxies.get(ident));
@@ -72,6 +77,7 @@ final class ProxyHolds {
           holders.computeIfAbsent(lock, none -> new LinkedHashSet<>()).add(this);
         }
       }
+      former.forEach(other -> other.forget(lock));
     }
 
     private boolean hasNoProxy() {

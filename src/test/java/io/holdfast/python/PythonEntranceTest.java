@@ -432,6 +432,22 @@ class PythonEntranceTest {
     until("no session stays", () -> host.sessions().attachedHere().findAny().isEmpty());
   }
 
+  @Test
+  void theSessionOfADeletedProxyEndsWhenItsLockHasAnotherHolder() throws Exception {
+    for (int round = 0; round < 2; round++) {
+      await(host.create("lock", "replaced", DictValue.of()));
+      String ident = StockClient.create(port(), "replaced");
+      try (StockClient holder = StockClient.lasting(port())) {
+        assertThat(holder.ask(ident, "acquire").payload()).isEqualTo(Value.of(true));
+        if (round == 0) {
+          StockClient.function(port(), "decref", Value.of(ident));
+          await(TestCall.call(host, "replaced", "drop"));
+        }
+      }
+    }
+    until("no session stays", () -> host.sessions().attachedHere().findAny().isEmpty());
+  }
+
   /** With equal idents the end of one proxy would close the connection that holds the lock of the other. */
   @Test
   void eachProxyOfALockThatClientsShareHasAnIdentOfItsOwn() throws Exception {
