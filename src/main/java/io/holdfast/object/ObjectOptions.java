@@ -56,7 +56,7 @@ public final class ObjectOptions {
   }
 
   boolean hasAlwaysHad(String option, Value value) {
-    return value.equals(atCreation.get(option))
+    return value.equals(atCreation.get(option)) && changes.size() < MOST_CHANGES
         && changes.stream().allMatch(change -> value.equals(change.options().get(option)));
   }
 

@@ -230,7 +230,7 @@ public abstract class SharedObject<F> {
     return isNew;
   }
 
-  /** Whether the option is not known to have had another value. */
+  /** Whether the option is known never to have had another value. */
   @ApiStatus.Internal
   protected final boolean hasAlwaysHad(String option, Value value) {
     return turn.options().hasAlwaysHad(option, value);

@@ -41,19 +41,11 @@ public final class Lookalikes {
     int levels = isScalar(likeness) ? 0 : MOST_LEVELS;
     for (Value value : values) {
       Value other = likeness(value, levels);
-      if (((other != value || likeness != sought) && other.equals(likeness) || levels == 0 && wraps(value, likeness))
-          && !value.equals(sought)) {
+      if ((other != value || likeness != sought) && other.equals(likeness) && !value.equals(sought)) {
         return value;
       }
     }
     return null;
-  }
-
-  /** Whether it is an instance with this value as an attribute. Many a class equals its id or its name. */
-  private static boolean wraps(Value value, Value scalar) {
-    PythonInstance instance = value instanceof ForeignValue ? PythonInstance.of(value) : null;
-    return instance != null && instance.isNew() && instance.state() != null
-        && instance.state().entries().containsValue(scalar);
   }
 
   /** The first that is an instance of a subclass, which may have its own order, also inside a tuple or list. */
