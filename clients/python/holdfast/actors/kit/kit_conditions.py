@@ -21,6 +21,7 @@ _CHOICE = re.compile(r""""(?:[^"\\]|\\.)*"\s*|'[^']*'\s*|[^\s',"\[\]{}][^,"\[\]{
 _WRITTEN_IN = re.compile(r"([^=!<>]+?)\s(?i:in)\s*\[\s*((?:(?:%s)(?:,\s*|(?=])))*)]\s*" % _CHOICE.pattern)
 _MOST_CHOICES = 1000  # the limit of a host
 _FURTHER = re.compile(r"[\s,;&|](\w+)[\w.?]*\s*(?:!=|[=<>])")
+_FURTHER_IN = re.compile(r"\s(and|or)\s+\S+\s+in\s*\[", re.I)
 _FOREIGN = re.compile(r"%.+|.*[^\W\d]%|\*.*|.*\*|None|NULL", re.S)
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?")
 _LISTS = list, tuple, set, frozenset, deque
@@ -165,7 +166,7 @@ class _Comparison:
                 return json.loads(word, parse_float=Decimal)
             except ValueError as error:
                 raise BadArguments("the value %s is not JSON (%s); put text in double quotes" % (word, error)) from None
-        if state_shape(self._kind).fields.keys() & _FURTHER.findall(word) or (
+        if state_shape(self._kind).fields.keys() & _FURTHER.findall(word) or _FURTHER_IN.search(word) or (
                 is_text and not self._guesses and _FOREIGN.fullmatch(word)):
             raise BadArguments("'%s' would be compared with exactly the text %r. There are no patterns, and each "
                                "condition stands by itself. If you mean this text, put it in double quotes"
