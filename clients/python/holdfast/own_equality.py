@@ -82,15 +82,19 @@ def _imported(name: str) -> Any:
     """None unless this process has that class. The name is the host's, so nothing is imported for it."""
     parts = name.split(".")
     for length in range(len(parts) - 1, 0, -1):
-        found = sys.modules.get(".".join(parts[:length]))
+        found: Any = sys.modules.get(".".join(parts[:length]))
         if found is not None:
-            return functools.reduce(lambda owner, part: getattr(owner, "__dict__", {}).get(part), parts[length:], found)
+            for part in parts[length:]:
+                found = getattr(found, "__dict__", {}).get(part)
+            return found
     return None
 
 
 def _has_ordinary_equality(kind: Any) -> bool:
-    return isinstance(kind, type) and (_compared_fields(kind) is not None or any(
-        kind.__eq__ is base.__eq__ for base in (object, str, bytes, int, float, tuple, list, dict, set, frozenset)))
+    """The host takes a named tuple with one field for a subclass of that field's class."""
+    bases: Any = object, str, bytes, int, float, tuple, list, dict, set, frozenset
+    return issubclass(type(kind), type) and len(getattr(kind, "_fields", ())) != 1 and (
+        _compared_fields(kind) is not None or any(kind.__eq__ is base.__eq__ for base in bases))
 
 
 def class_with_own_order_in(items: Collection[Any]) -> Optional[type]:

@@ -107,6 +107,7 @@ ROWS: list[tuple[Callable[[Any], Any], Any, Any]] = [
     (lambda m: m.list([(Word("Tea"), 1)]).count(("tea", 1)), 1, 1),
     (lambda m: m.dict({Version(1, 2): "old"}).get("1.2"), "old", "old"),
     (lambda m: "1.3" in m.list([Version(1, 2), Rank(1)]), False, False),
+    (lambda m: [each in m.list([Single("a")]) for each in ("a", ("a",))], [False, True], [False, True]),
     (lambda m: "a" in m.list([Tag("a")]), True, True),
     (lambda m: 1 in m.list([Level.ONE]), True, True),
     (lambda m: m.dict({Color.RED: 1}).get("red"), 1, 1),

@@ -14,6 +14,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class InstanceClasses {
   private static final int MOST_LEVELS = 100;
+  private static final Set<String> NUMBERS = Set.of("decimal.Decimal", "fractions.Fraction");
 
   private InstanceClasses() {
   }
@@ -34,9 +35,11 @@ public final class InstanceClasses {
   }
 
   private static void each(Value value, int levels, Consumer<String> taker) {
-    PythonInstance instance = value instanceof ForeignValue foreign && foreign.parts() instanceof ListValue
-        ? PythonInstance.of(value) : null;
-    if (instance != null && Lookalikes.isOfApplication(instance)) {
+    // The host compares numbers of very many digits by their parts.
+    PythonInstance instance = value instanceof ForeignValue foreign && (foreign.parts() instanceof ListValue
+        || NUMBERS.contains(foreign.type()) && foreign.number() == null) ? PythonInstance.of(value) : null;
+    if (instance != null && (Lookalikes.isOfApplication(instance)
+        || NUMBERS.contains(instance.name()) && ((ForeignValue) value).number() == null)) {
       taker.accept(instance.name());
     }
     if (levels > 0) {

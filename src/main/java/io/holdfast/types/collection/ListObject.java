@@ -67,11 +67,9 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
 
   @Override
   public Future<Boolean> contains(Value item) {
-    boolean found = state.items.contains(item);
-    if (!found) {
-      requireComparable(state.items, item);
-    }
-    return Future.succeededFuture(found);
+    int place = state.items.indexOf(item);
+    requireComparable(place < 0 ? state.items : state.items.subList(place, place + 1), item);
+    return Future.succeededFuture(place >= 0);
   }
 
   @Override
@@ -96,7 +94,7 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
 
   private void requireComparableBefore(Value item, List<Value> searched) {
     int place = searched.indexOf(item);
-    requireComparable(place < 0 ? searched : searched.subList(0, place), item);
+    requireComparable(place < 0 ? searched : searched.subList(0, place + 1), item);
   }
 
   @Override
