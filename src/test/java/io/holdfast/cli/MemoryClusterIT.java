@@ -117,9 +117,9 @@ class MemoryClusterIT {
     for (SharedObjects each : List.of(first, second)) {
       assertThat(await(each.host().overview()).nodes()).hasSize(2).allMatch(Overview.Node::ready);
     }
-    assertThat(summaries(1, "hits", "visits")).contains("visits").doesNotContain("hits");
+    assertThat(summaries(1, "hits", "visits")).contains("visits", "hits");
     hosts.get(0).terminate().ended();
-    assertThat(summaries(1, "hits")).contains("from " + members.get(0) + ", which handed it over");
+    assertThat(summaries(1, "hits")).contains("from " + members.get(0) + ", which was stopped");
     SharedObjects last = serve(0, released);
     hosts.get(1).terminate().ended();
 
