@@ -13,11 +13,11 @@ set _hf_home=%JAVA_HOME%\bin\java.exe
 set "_hf_home=%_hf_home:"=%"
 if defined JAVA_HOME if exist "%_hf_home%" set "_hf_java=%_hf_home%"
 set "_hf_version=0"
-rem This starts no JVM. It prints: openjdk full version "17.0.2+8"
+rem This starts no JVM. It prints: openjdk full version "25.0.3+9"
 if defined _hf_java for /f "tokens=4" %%v in ('call "%_hf_java%" -fullversion 2^>^&1') do set "_hf_version=%%~v"
 for /f "delims=.+-" %%v in ("%_hf_version%") do set "_hf_version=%%v"
-if %_hf_version% LSS 17 (
-  echo holdfast: Java is missing or too old: install a JDK, 17 or later, and put it on the PATH or into JAVA_HOME>&2
+if %_hf_version% LSS 25 (
+  echo holdfast: Java is missing or too old: install a JDK, 25 or later, and put it on the PATH or into JAVA_HOME>&2
   exit /b 2
 )
 
@@ -25,7 +25,7 @@ set "_hf_jar=%_hf_root%holdfast-run.jar"
 if exist "%_hf_root%pom.xml" (
   set "_hf_jar=%_hf_root%target\holdfast-run.jar"
   if not exist "%_hf_java%\..\javac.exe" (
-    echo holdfast: the Java compiler is missing: install a JDK, 17 or later, and put it into JAVA_HOME>&2
+    echo holdfast: the Java compiler is missing: install a JDK, 25 or later, and put it into JAVA_HOME>&2
     exit /b 2
   )
   "%_hf_java%" -XX:TieredStopAtLevel=1 "%_hf_root%src\assembly\FreshJar.java" "%_hf_root%."
@@ -45,7 +45,6 @@ for %%c in (serve demo journal preflight) do if "%~1"=="%%c" set "_hf_group=%%c"
 call :add_group all
 call :add_group %_hf_group%
 if "%~1"=="serve" if defined HOLDFAST_PRIVATE call :add_group private
-if %_hf_version% GEQ 24 call :add_group java24
 if exist "%_hf_root%conf\logback.xml" call :add "-Dlogback.configurationFile=%_hf_root%conf\logback.xml" -Dlogback.conf
 
 "%_hf_java%" %_hf_options% %HOLDFAST_JAVA_OPTS% -jar "%_hf_jar%" %*

@@ -17,7 +17,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <vertx.version>5.2.3</vertx.version>
@@ -30,21 +30,19 @@
     <host.content>${project.build.directory}/holdfast-host</host.content>
     <image.architecture>amd64</image.architecture>
     <ratis.version>3.3.0</ratis.version>
-    <micrometer.version>1.16.9</micrometer.version>
-    <mvstore.version>2.4.240</mvstore.version>
-    <aws.version>2.59.7</aws.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <mvstore.version>2.6.260</mvstore.version>
+    <aws.version>2.61.10</aws.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- the oldest and the newest Spring Boot that the auto-configuration is compiled against -->
     <boot3.version>3.5.16</boot3.version>
-    <boot4.version>4.2.0</boot4.version>
+    <boot4.version>4.2.1</boot4.version>
     <htm.version>3.1.1</htm.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <!-- the launcher sets the same options, except for the first two. Vert.x encrypts each TLS key that it loads -->
-    <test.jvm.options>-Xmx1g -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler} ${test.access}</test.jvm.options>
+    <test.jvm.options>-Xmx1g -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${test.compiler}</test.jvm.options>
     <!-- most tests end before an optimizing compiler or several collector threads pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m</test.compiler>
-    <test.access/>
-    <lint.exceptions/>
     <!-- many unit tests wait for disks and timers: three at a time keep two processors busy -->
     <test.forks>3</test.forks>
     <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
@@ -70,7 +68,7 @@
         <!-- for tests -->
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-bom</artifactId>
-        <version>1.68.0</version>
+        <version>1.69.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -273,12 +271,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>2.0.18</version>
+      <version>2.0.20</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <version>1.5.38</version>
+      <version>1.6.10</version>
       <optional>true</optional>
     </dependency>
 
@@ -332,26 +330,26 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.27.6</version>
+      <version>3.27.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava-testlib</artifactId>
-      <version>32.1.2-jre</version>
+      <version>33.8.0-jre</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- reads the examples of the guide to Spring Boot -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.4</version>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -365,13 +363,13 @@
       <!-- this and the next two: libraries with lazy results -->
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.7.19</version>
+      <version>3.9.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.smallrye.reactive</groupId>
       <artifactId>mutiny</artifactId>
-      <version>2.9.5</version>
+      <version>3.3.2</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -383,26 +381,26 @@
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-stdlib</artifactId>
-      <version>2.2.21</version>
+      <version>2.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <version>1.9.3</version>
+      <version>1.10.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.38.0</version>
+      <version>4.55.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- only for its axe.min.js, which runs in the page -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.11.1</version>
+      <version>4.14.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -414,33 +412,33 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <version>1.4.1</version>
+      <version>1.5.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.projectreactor.tools</groupId>
       <artifactId>blockhound</artifactId>
-      <version>1.0.13.RELEASE</version>
+      <version>1.0.19.RELEASE</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- for its lazy proxies and collections -->
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.53.Final</version>
+      <version>7.4.18.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- this and the next six: classes that were not written for Holdfast, as durable objects -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-collections4</artifactId>
-      <version>4.5.0</version>
+      <version>4.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-lang3</artifactId>
-      <version>3.18.0</version>
+      <version>3.22.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -452,32 +450,32 @@
     <dependency>
       <groupId>joda-time</groupId>
       <artifactId>joda-time</artifactId>
-      <version>2.14.0</version>
+      <version>2.15.2</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jgrapht</groupId>
       <artifactId>jgrapht-core</artifactId>
-      <version>1.5.2</version>
+      <version>1.5.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.roaringbitmap</groupId>
       <artifactId>RoaringBitmap</artifactId>
-      <version>1.3.0</version>
+      <version>2.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.eclipse.collections</groupId>
       <artifactId>eclipse-collections</artifactId>
-      <version>11.1.0</version>
+      <version>13.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- an agent that rewrites users' classes as they are loaded -->
       <groupId>org.jacoco</groupId>
       <artifactId>org.jacoco.agent</artifactId>
-      <version>0.8.14</version>
+      <version>0.8.16</version>
       <classifier>runtime</classifier>
       <scope>test</scope>
     </dependency>
@@ -510,20 +508,21 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- operation and option names are read from parameter names -->
           <parameters>true</parameters>
           <compilerArgs>
             <!-- not "path": it reads what libraries say of others; not "try": a lock may be a resource only to be closed -->
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path,-try${lint.exceptions}</arg>
+            <!-- not "this-escape": an actor declares its entries in fields, by a method of its base class -->
+            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path,-try,-this-escape</arg>
           </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>holdfast-host</id>
@@ -552,7 +551,7 @@
           <dependency>
             <groupId>com.puppycrawl.tools</groupId>
             <artifactId>checkstyle</artifactId>
-            <version>12.3.1</version>
+            <version>14.6.0</version>
           </dependency>
         </dependencies>
         <configuration>
@@ -566,7 +565,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${test.forks}</forkCount>
@@ -580,7 +579,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm.options}</argLine>
           <forkCount>${it.forks}</forkCount>
@@ -614,7 +613,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>documented-sources</id>
@@ -686,7 +685,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <!-- The H2 database has classes of the same names, and an application may use any version of it. -->
@@ -819,7 +818,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Vert.x brings it if Maven runs on Java 21 or later. -->
+                  <!-- Vert.x brings it beside Jackson 2. -->
                   <artifact>tools.jackson.core:jackson-core</artifact>
                   <excludes>
                     <exclude>META-INF/FastDoubleParser-*LICENSE</exclude>
@@ -841,7 +840,7 @@
         <!-- after the runnable jar, which it contains -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -863,7 +862,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <!-- It is no module, because a project that builds a jar cannot have modules. -->
@@ -882,26 +881,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- an actor declares its entries in fields, by a method of its base class -->
-      <id>this-escape</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <lint.exceptions>,-this-escape</lint.exceptions>
-      </properties>
-    </profile>
-    <profile>
-      <!-- otherwise, newer JDKs warn of Netty, Hazelcast and Ratis -->
-      <id>native-access</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.access>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.access>
-      </properties>
-    </profile>
     <profile>
       <id>long-tests</id>
       <activation>
@@ -1009,7 +988,7 @@
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.1</version>
+            <version>3.5.4</version>
             <executions>
               <execution>
                 <id>image</id>

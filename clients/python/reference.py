@@ -264,7 +264,7 @@ def differences(kind: Class, for_asyncio: Class) -> Iterator[str]:
 
 def error(name: str) -> Sequence[str]:
     if name == "ShutDown":  # its class depends on the version of Python
-        return "`ShutDown`", "`Exception`", "The queue was shut down. From Python 3.13 on, this is `queue.ShutDown`."
+        return "`ShutDown`", "`Exception`", "The queue was shut down. This is `queue.ShutDown`."
     kind = getattr(holdfast, name)
     return "`%s`" % name, ", ".join("`%s`" % code(base) for base in source_of(kind).bases), " ".join(paragraphs(kind))
 

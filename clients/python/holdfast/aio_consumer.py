@@ -30,7 +30,7 @@ class Job(BaseJob[V]):
     async def __aexit__(self, kind: Any, error: Optional[BaseException], traceback: Any) -> bool:
         goes_on = isinstance(error, Exception)
         if self._lost is not None:
-            by_others = hasattr(self._task, "uncancel") and self._task.uncancel() > 0  # from Python 3.11 on
+            by_others = self._task.uncancel() > 0
             await self._extender
             return goes_on or isinstance(error, asyncio.CancelledError) and not by_others
         self._extender.cancel()

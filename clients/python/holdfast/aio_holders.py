@@ -1,9 +1,8 @@
 """Decides which task holds a lock.
 
-That is the task that calls the method. `shield`, `gather`, `create_task` and, before Python 3.12, `wait_for` run the
-resulting coroutine in a task of its own, which only stands in for the caller. The hidden task of
-`wait_for(helper())`, `gather(helper())` or `shield(helper())` holds locks itself, and leaves them to the task that
-waits for it."""
+That is the task that calls the method. `shield`, `gather` and `create_task` run the resulting coroutine in a task of
+its own, which only stands in for the caller. The hidden task of `gather(helper())` or `shield(helper())` holds locks
+itself, and leaves them to the task that waits for it."""
 import asyncio
 import functools
 import sys
@@ -99,15 +98,11 @@ def _has_returned(task: Any) -> bool:
 
 
 def _waiting_for(future: Any, through: Tuple[Any, ...] = ()) -> Optional[_Heir]:
-    """A task that is awaited directly is one of the program, and has no heir. From Python 3.12 on, `wait_for` makes no
-    task."""
+    """A task that is awaited directly is one of the program, and has no heir. `wait_for` makes no task."""
     for callback, _ in getattr(future, "_callbacks", None) or ():
         heir = None
         if through and isinstance(getattr(callback, "__self__", None), asyncio.Task):
             heir = _Heir(callback.__self__, through)
-        elif isinstance(callback, functools.partial) and callback.func is getattr(asyncio.tasks, "_release_waiter", 0):
-            tasks = (getattr(wake, "__self__", None) for wake, _ in callback.args[0]._callbacks or ())
-            heir = next((_Heir(task, through) for task in tasks if isinstance(task, asyncio.Task)), None)
         elif (outer := _outer_of(callback)) is not None:
             heir = _waiting_for(outer, (*through, outer))
         if heir:

@@ -25,18 +25,12 @@ class _Mark:
 
 
 def _mark_of(frame: FrameType) -> "weakref.ref[_Mark]":
-    """Prefers `f_trace`, which the program does not see. But a tracer needs that, and so do the line numbers of 3.9."""
-    is_traced = sys.gettrace() is not None
-    if frame.f_trace is None and not is_traced and sys.version_info >= (3, 10):
+    """Prefers `f_trace`, which the program does not see. But a tracer needs that."""
+    if frame.f_trace is None and sys.gettrace() is None:
         frame.f_trace = _Mark()
     if isinstance(frame.f_trace, _Mark):
         return weakref.ref(frame.f_trace)
-    variables, code = frame.f_locals, frame.f_code
-    mark = variables.setdefault(".holdfast", _Mark())
-    if type(variables) is dict and not is_traced and sys.getrefcount(variables) <= 3:  # the program has no locals()
-        for name in code.co_varnames + code.co_cellvars + code.co_freevars:
-            variables.pop(name, None)  # this copy would keep what the generator deletes
-    return weakref.ref(mark)
+    return weakref.ref(frame.f_locals.setdefault(".holdfast", _Mark()))
 
 
 class Caller(NamedTuple):
@@ -118,17 +112,13 @@ def _job_in(frame: FrameType) -> Tuple[Any, Any, bool]:
 def _runs_for_task(item: Any, executor: Any) -> bool:
     """Whether it comes from `asyncio.to_thread`, or is in the default executor of a loop. A task cannot choose its
     thread there, so the next job of the thread probably serves another request."""
-    function = item.task[0] if hasattr(item, "task") else getattr(item, "fn", None)  # `task` since Python 3.14
+    function = item.task[0] if hasattr(item, "task") else None
     return getattr(executor, "_thread_name_prefix", "") == "asyncio" or isinstance(function, functools.partial) and (
         isinstance(getattr(function.func, "__self__", None), contextvars.Context))
 
 
 def _locals(frame: FrameType, *names: str) -> List[Any]:
-    variables = frame.f_locals
-    found = [variables.get(name) for name in names]
-    if type(variables) is dict:  # before Python 3.13, this copy would keep the job alive while its thread is idle
-        variables.clear()
-    return found
+    return [frame.f_locals.get(name) for name in names]
 
 
 def _task_in(scope: Any) -> Any:

@@ -126,15 +126,7 @@ class RemoteTraceback(Exception):
         return "\n" + self.stack
 
 
-ShutDown: Type[Exception]
-if hasattr(queue, "ShutDown"):  # from Python 3.13 on
-    ShutDown = queue.ShutDown
-else:
-    class _ShutDown(Exception):
-        """The queue was shut down."""
-
-    _ShutDown.__name__ = _ShutDown.__qualname__ = "ShutDown"
-    ShutDown = _ShutDown
+ShutDown = queue.ShutDown
 
 BY_CODE: Dict[str, Type[HoldfastError]] = {
     each.__name__: each

@@ -44,7 +44,7 @@ else:
             return self._line.manager()
 
     def _stand_in(name: str) -> type:
-        return type(name, (_StandIn, getattr(managers, name, managers.BaseProxy)), {})  # SetProxy came with 3.14
+        return type(name, (_StandIn, getattr(managers, name)), {})
 
     Array, Barrier, Condition = _stand_in("ArrayProxy"), _stand_in("BarrierProxy"), _stand_in("ConditionProxy")
     Event, Namespace, Value = _stand_in("EventProxy"), _stand_in("NamespaceProxy"), _stand_in("ValueProxy")

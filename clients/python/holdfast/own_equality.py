@@ -18,9 +18,7 @@ _KNOWN = frozenset((
     "ipaddress.IPv6Address", "ipaddress.IPv4Network", "ipaddress.IPv6Network", "numpy.float64", "numpy.float32",
     "numpy.bool", "numpy.bool_", "numpy.str_", "numpy.bytes_", "numpy.complex128", "time.struct_time",
     "collections.UserString",
-    *("numpy.%sint%d" % (sign, 8 << n) for sign in ("", "u") for n in range(4)),
-    # since 3.13, a path is pickled in the pieces from which it was made
-    *(("pathlib.PosixPath", "pathlib.PurePosixPath") if sys.version_info < (3, 13) else ())))
+    *("numpy.%sint%d" % (sign, 8 << n) for sign in ("", "u") for n in range(4))))
 # It compares the contents of these as Python does.
 _CONTAINERS = frozenset((
     "builtins.bytearray", "builtins.dict", "builtins.frozenset", "builtins.list", "builtins.set", "builtins.tuple",

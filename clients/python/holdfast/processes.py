@@ -152,6 +152,4 @@ def _in_child() -> None:
 
 
 if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_in_child)
-    if sys.version_info >= (3, 12):
-        os.register_at_fork(before=_before_fork, after_in_parent=_in_parent)
+    os.register_at_fork(before=_before_fork, after_in_parent=_in_parent, after_in_child=_in_child)

@@ -490,7 +490,7 @@ class Connection:
             try:
                 self.pause = got
                 got.extend(map(stream.recv, ONE_READ))  # in one step: no signal handler runs between the two
-            except (BlockingIOError, TimeoutError, socket.timeout):
+            except (BlockingIOError, TimeoutError):
                 self.pause = None
                 whole = self._quiet()
                 return

@@ -1,4 +1,4 @@
-"""Marks say where a test runs. Without one, it runs in the continuous build, on the newest Python.
+"""Marks say where a test runs. Without one, it runs in the continuous build.
 
 A mark decorates a test or a class. To mark a whole module, list the marks in its variable `MARKS`. Only `plan.py`
 selects by them: `python -m unittest` runs whatever you name."""
@@ -36,11 +36,6 @@ def needs(*packages: str) -> Mark:
 def also_with(*packages: str) -> Mark:
     """.ci/release runs it once more, with these packages."""
     return Mark("also_with", packages)
-
-
-def also_on(*pythons: str) -> Mark:
-    """.ci/release also runs it on these installed Pythons: "oldest", "all", or a version such as "3.12"."""
-    return Mark("also_on", pythons)
 
 
 def run_by(java_class: str) -> Mark:

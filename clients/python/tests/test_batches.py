@@ -7,12 +7,9 @@ import holdfast
 from holdfast import aio
 
 from .host import HOST, KEY
-from .marks import also_on
 from .scripted_host import ScriptedHost
 from .test_names import fresh
 from .test_outages import Client, of, with_both
-
-MARKS = [also_on("oldest")]
 
 
 async def add_to_all(m: Any, is_aio: Any, *counters: Any) -> List[int]:

@@ -10,10 +10,8 @@ import holdfast
 import holdfast.aio
 
 from .host import HOST, KEY
-from .marks import also_on
 from .programs import said_by
 
-MARKS = [also_on("oldest")]
 HOUR = 3_600
 
 

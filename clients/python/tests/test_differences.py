@@ -21,12 +21,10 @@ from holdfast import aio
 from .drop_in import Boss, Clerk, NoBudget, beside, call, office, throw
 from .equals import Color, Job, Level, Single, Suit, Tag, Version, Word, noon
 from .host import starts_hosts
-from .marks import also_on
 from .programs import said_by
 from .test_released_managers import Invalid, Narrow, Tally
 from .waiting import Inbox
 
-MARKS = [also_on("oldest")]
 Office = office(holdfast.Manager)
 Office.register("Failing", throw)
 Office.register("Inbox", Inbox)

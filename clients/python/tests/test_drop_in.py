@@ -21,9 +21,7 @@ from . import drop_in
 from .attached import attached
 from .drop_in import LATEST_S, Boss, Clerk, office
 from .host import HOST, KEY, starts_hosts
-from .marks import also_on
 
-MARKS = [also_on("all")]
 SHOP = "import holdfast\nfrom tests.drop_in import office\nOffice = office(holdfast.Manager)\n"
 
 

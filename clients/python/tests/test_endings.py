@@ -3,7 +3,6 @@ import multiprocessing
 import textwrap
 import unittest
 
-from .marks import also_on
 from .programs import said_by
 from .scripted_host import KEY, ScriptedHost
 
@@ -41,7 +40,6 @@ class NotingHost(ScriptedHost):
 
 
 # Until 3.12.4, a process ran its finalizers before its threads had ended. Early 3.12 starts no thread by then.
-@also_on("oldest", "3.12")
 class EndingsTest(unittest.TestCase):
     def check(self, program: str, *arguments: str) -> None:
         with NotingHost() as host:

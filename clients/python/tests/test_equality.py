@@ -14,7 +14,7 @@ from holdfast.values import encoded
 
 from .equals import ALIKE, NO_KEYS, TRIPLES, USUAL, Coin, Color, Job, Order, Pair, Picky, Suit, Thing, Unique
 from .host import HOST, KEY, PACKAGES
-from .marks import also_on, needs
+from .marks import needs
 
 # The arguments of each operation that compares, for the value to look for and one that is not stored.
 Arguments = Callable[[Any, Any], tuple[Any, ...]]
@@ -67,7 +67,6 @@ class EqualityCase(unittest.IsolatedAsyncioTestCase):
                         self.assertEqual(expected, await self.outcome(m, kind, stored, op, arguments(equal, other)))
 
 
-@also_on("all")
 class EqualityTest(EqualityCase):
     async def test_every_operation_takes_an_equal_value_for_the_stored_one(self) -> None:
         for m in self.m, self.aio:

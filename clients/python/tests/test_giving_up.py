@@ -10,10 +10,8 @@ import holdfast
 from holdfast import aio
 
 from .host import HOST, KEY
-from .marks import also_on
 from .test_names import fresh
 
-MARKS = [also_on("oldest")]  # before 3.12, wait_for runs its argument in another task
 LATEST_S = 20
 # the type and its arguments, and the operation and its arguments
 TAKING = [("Queue", (), op, ()) for op in ("get", "get_many", "lease", "lease_many")] + [

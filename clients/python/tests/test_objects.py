@@ -13,9 +13,6 @@ from holdfast import aio, aio_pool, aio_proxies, pool, proxy
 
 from . import cases
 from .host import HOST, KEY
-from .marks import also_on
-
-MARKS = [also_on("oldest")]
 
 
 class Own:

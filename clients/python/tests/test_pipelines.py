@@ -7,10 +7,8 @@ import holdfast
 from holdfast import aio
 
 from .host import HOST, KEY
-from .marks import also_on
 from .test_names import fresh
 
-MARKS = [also_on("oldest")]
 LATEST_S = 20
 
 

@@ -6,20 +6,18 @@ import unittest
 from unittest import mock
 
 from .host import PACKAGES
-from .marks import also_on, also_with, needs, release
+from .marks import also_with, needs, release
 from .plan import places_of
 
-USUAL = ("ci", "3.13", ())
+USUAL = ("ci", ())
 
 
 class PlanTest(unittest.TestCase):
     def test_a_mark_means_the_same_on_a_test_a_class_and_a_module(self) -> None:
-        on_12, on_9 = ("release", "3.12", ()), ("release", "3.9", ())
         for marks, places in (
-                ([], [USUAL]), ([release], [("release", "3.13", ())]), ([needs("a")], [("ci", "3.13", ("a",))]),
-                ([release, needs("a"), needs("b")], [("release", "3.13", ("a", "b"))]),
-                ([also_with("a")], [USUAL, ("release", "3.13", ("a",))]), ([also_on("all")], [USUAL, on_12, on_9]),
-                ([also_on("oldest")], [USUAL, on_9]), ([also_on("3.12", "3.10")], [USUAL, on_12])):
+                ([], [USUAL]), ([release], [("release", ())]), ([needs("a")], [("ci", ("a",))]),
+                ([release, needs("a"), needs("b")], [("release", ("a", "b"))]),
+                ([also_with("a")], [USUAL, ("release", ("a",))])):
             for owner in "test", "class", "module":
                 class Sample(unittest.TestCase):
                     def test(self) -> None:
@@ -28,7 +26,7 @@ class PlanTest(unittest.TestCase):
                 with self.subTest(owner, marks=marks), mock.patch.dict(globals()):
                     for mark in marks:
                         mark({"test": Sample.test, "class": Sample, "module": sys.modules[__name__]}[owner])
-                    self.assertEqual(places, list(places_of(Sample("test"), ["3.13", "3.12", "3.9"])))
+                    self.assertEqual(places, list(places_of(Sample("test"))))
 
     def test_a_java_test_runs_the_module_that_is_left_to_it(self) -> None:
         left = [(file.stem, name) for file in pathlib.Path(PACKAGES, "tests").glob("test_*.py")

@@ -16,9 +16,6 @@ from holdfast.proxy import Proxy
 from holdfast.times import in_ms, patience_of, wait_of
 
 from . import cases
-from .marks import also_on
-
-MARKS = [also_on("oldest")]
 
 
 def session():

@@ -6,8 +6,6 @@ from typing import Set
 import holdfast
 import reference
 
-from .marks import also_on
-
 PAGE = reference.PAGE.read_text(encoding="utf-8")
 OPERATIONS = reference.OPERATIONS_PAGE.read_text(encoding="utf-8")
 
@@ -18,7 +16,6 @@ def passages(page: str, length: int) -> Set[str]:
     return {" ".join(words[start:start + length]) for start in range(len(words) - length + 1)}
 
 
-@also_on("all")
 class ReferenceTest(unittest.TestCase):
     def test_the_page_is_fresh(self) -> None:
         self.assertTrue(reference.page() == PAGE, "docs/python-reference.md is stale; run clients/python/reference.py")

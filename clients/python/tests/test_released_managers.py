@@ -13,7 +13,6 @@ import holdfast
 
 from .drop_in import LATEST_S, Boss, beside, throw
 from .host import starts_hosts
-from .marks import also_on
 from .waiting import WORK_S, Account, ways_of
 
 
@@ -88,7 +87,6 @@ class ObjectsTest(unittest.TestCase):
                     later(tally).add(log)
             self.assertEqual(41, tally.add())
 
-    @also_on("all")
     def test_a_method_that_something_else_can_wake_loses_no_update(self) -> None:
         begun = self.m.Queue()
         for way in ways_of(Account):

@@ -23,9 +23,6 @@ from holdfast.private import command
 from . import test_restarts
 from .drop_in import LATEST_S, Clerk, Meeting, NoBudget
 from .host import CI, PACKAGES, PYTHONPATH, real_processes, starts_hosts
-from .marks import also_on
-
-MARKS = [also_on("oldest")]
 
 
 class Employee:

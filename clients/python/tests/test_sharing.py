@@ -19,10 +19,7 @@ from holdfast import aio
 from holdfast.sync import _take
 
 from .host import HOST, KEY
-from .marks import also_on
 from .seeds import SEED
-
-MARKS = [also_on("oldest")]
 
 with_safe_locks = unittest.skipIf(sys.version_info < (3, 10), "here a signal can keep 'with' from releasing a lock")
 

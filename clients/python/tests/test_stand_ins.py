@@ -15,9 +15,7 @@ from holdfast import aio, pool
 
 from .drop_in import LATEST_S, standard_objects
 from .host import PYTHONPATH, starts_hosts
-from .marks import also_on
 
-MARKS = [also_on("all")]
 WORKER = """
 import asyncio, pickle, sys, time
 import holdfast, holdfast.aio, holdfast.aio_connection, holdfast.sync

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Holdfast in a new Python environment, and runs the moved programs there. Needs Python 3.9 or later, and no Java.
+# Installs Holdfast in a new Python environment, and runs the moved programs there. Needs Python 3.15 or later, and no Java.
 # Run it in an empty directory: install-and-run.sh WHEELS
 set -eu
 wheels=$1

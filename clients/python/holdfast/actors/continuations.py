@@ -9,7 +9,7 @@ from typing import Any, Callable, Dict, Optional, Tuple
 from .calls import ARGS, ERROR, RESULT, Method, method_of, packed
 from .data.values import is_shared
 
-_UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
+_UNIONS = (typing.Union, types.UnionType)
 _WIDER = {float: (int,), complex: (int, float), bytes: (bytearray,)}  # as type checkers see them
 _OUTCOME = object()
 LEFT_OUT: Any = object()  # not None, which is what then=self.done() would give

@@ -2,7 +2,6 @@
 
 Such a change is refused. Where that is impossible, as in a deque, it causes a warning."""
 import collections
-import contextvars
 import copyreg
 import dataclasses
 import enum
@@ -58,8 +57,7 @@ class Remains:
 
         def compare(_: Any = None) -> None:
             for remains in unchecked:
-                # Up to Python 3.11, a collection can interrupt ContextVar.set(), which crashes if its context changes.
-                if contextvars.copy_context().run(remains._differs_from, stored):
+                if remains._differs_from(stored):
                     rules_of(remains._kind).warn(_RISK)
             unchecked.clear()  # frees what the instance had, such as a connection
 

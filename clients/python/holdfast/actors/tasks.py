@@ -5,10 +5,9 @@ import copy
 import functools
 import inspect
 import re
-import sys
 import threading
 from types import CoroutineType
-from typing import (TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional, Tuple, Type,
+from typing import (Any, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional, ParamSpec, Tuple, Type,
                     TypeVar, cast, overload)
 
 from ..actor_names import actor_at, defined_tasks
@@ -23,13 +22,6 @@ from .data.unset import every_unset
 from .rates import LONGEST_MS, TaskRate, rate_of
 from .unawaited import Unawaited
 from .uses import require_called, use_of_attribute
-
-if sys.version_info >= (3, 10):
-    from typing import ParamSpec
-elif TYPE_CHECKING:
-    from typing_extensions import ParamSpec
-else:
-    ParamSpec = TypeVar
 
 W = ParamSpec("W")
 R = TypeVar("R")
@@ -351,6 +343,4 @@ def _found_in(error: BaseException, kind: type) -> List[BaseException]:
 
 
 def _members(error: Any) -> Tuple[BaseException, ...]:
-    """By the name of the class, because before Python 3.11 it comes from the package exceptiongroup."""
-    is_group = any(base.__name__ == "BaseExceptionGroup" for base in type(error).__mro__)
-    return tuple(error.exceptions) if is_group else ()
+    return tuple(error.exceptions) if isinstance(error, BaseExceptionGroup) else ()

@@ -23,7 +23,7 @@ def main():
     java = home and shutil.which(os.path.join(home, "bin", name)) or shutil.which(name, path=path)
     if java is None:
         sys.stderr.write("holdfast: Java is missing: install the extra 'java' of this package (pip install "
-                         "'holdfast_server-….whl[java]'), or Java 17 or later\n")
+                         "'holdfast_server-….whl[java]'), or Java 25 or later\n")
         sys.exit(2)
     environment = dict(os.environ, JAVA_HOME=home, PATH=path)
     if os.name == "nt":

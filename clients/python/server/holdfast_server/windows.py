@@ -15,12 +15,11 @@ USERS_OPTIONS = "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "HOLDF
 
 def run(java: str, arguments: List[str], environment: Dict[str, str]) -> int:
     """@return the command's exit code"""
-    version = _version(java)
-    if version < 17:
-        sys.stderr.write("holdfast: %s is too old: install the extra 'java' of this package, or Java 17 or later\n"
+    if _version(java) < 25:
+        sys.stderr.write("holdfast: %s is too old: install the extra 'java' of this package, or Java 25 or later\n"
                          % java)
         return 2
-    options = _options(java, version, arguments[0] if arguments else "")
+    options = _options(java, arguments[0] if arguments else "")
     line = [*map(_quoted, [java, *options]), os.environ.get("HOLDFAST_JAVA_OPTS", ""),
             *map(_quoted, ["-jar", str(HERE / "holdfast-run.jar"), *arguments])]
     _take_children_along()
@@ -34,13 +33,11 @@ def _version(java: str) -> int:
     return int(found[1]) if found else 0
 
 
-def _options(java: str, version: int, command: str) -> Iterator[str]:
+def _options(java: str, command: str) -> Iterator[str]:
     """conf/jvm.options explains its format."""
     groups = {"all", command if command in ("serve", "demo", "journal", "preflight") else "short"}
     if command == "serve" and os.environ.get("HOLDFAST_PRIVATE"):
         groups.add("private")
-    if version >= 24:
-        groups.add("java24")
     given = " ".join(os.environ.get(name, "") for name in USERS_OPTIONS)
     if Path(java).with_name("client").exists():
         given += " ClientVM"

@@ -135,7 +135,7 @@ def _factory(hint: Any) -> Any:
     kind = typing.get_origin(hint) or hint
     if kind is collections.defaultdict:
         return lambda: kind(_factory((typing.get_args(hint) or (Any,))[-1]))
-    return kind if isinstance(kind, type) and kind not in (Any, getattr(types, "UnionType", None)) else None
+    return kind if isinstance(kind, type) and kind not in (Any, types.UnionType) else None
 
 
 def _of_defaultdict(value: Any, hint: Any) -> Dict[Any, Any]:

@@ -1,8 +1,8 @@
 """Evaluates annotations, also those that are text or lazy, and those with names that only a type checker imports."""
+import annotationlib
 import ast
 import contextlib
 import functools
-import importlib
 import inspect
 import sys
 import typing
@@ -11,20 +11,14 @@ from typing import Any, Callable, Dict, Iterator, List, Optional
 
 def annotations_of(owner: Any) -> Dict[str, Any]:
     """Those that a function or class has itself. Any of them may still be text."""
-    if sys.version_info < (3, 14):
-        return dict(vars(owner).get("__annotations__", {}) if isinstance(owner, type)
-                    else getattr(owner, "__annotations__", {}))
-    lazy = importlib.import_module("annotationlib")
     try:
-        return dict(lazy.get_annotations(owner, format=lazy.Format.FORWARDREF))
+        return dict(annotationlib.get_annotations(owner, format=annotationlib.Format.FORWARDREF))
     except TypeError:  # a callable that has none
         return {}
 
 
 def signature_of(function: Callable[..., Any], follow_wrapped: bool = True) -> inspect.Signature:
-    options = {} if sys.version_info < (3, 14) else {
-        "annotation_format": importlib.import_module("annotationlib").Format.FORWARDREF}
-    return inspect.signature(function, follow_wrapped=follow_wrapped, **options)
+    return inspect.signature(function, follow_wrapped=follow_wrapped, annotation_format=annotationlib.Format.FORWARDREF)
 
 
 def hints_of(method: Any, with_marks: bool = False, imports: bool = False) -> Dict[str, Any]:

@@ -30,7 +30,7 @@ from .pickles import StandIn
 T = TypeVar("T")
 DEEPEST = 30
 COLLECTIONS = (list, tuple, set, frozenset)
-UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
+UNIONS = (typing.Union, types.UnionType)
 _LEAST_COLUMN = 3  # fewer items are faster one by one
 _MICROSECOND = datetime.timedelta(microseconds=1)
 _SETS: Dict[Any, Any] = {set: set, frozenset: frozenset, collections.abc.Set: set, collections.abc.MutableSet: set}
@@ -68,9 +68,8 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
         return Form(None, hand_on, hand_on, load=hand_on)
     if hint is decimal.Decimal or hint is uuid.UUID:
         return _scalar_form(hint, str, lambda data: hint(str(data)))
-    if hint in (datetime.datetime, datetime.date, datetime.time):  # before Python 3.11, fromisoformat() knows no Z
-        return _scalar_form(hint, operator.methodcaller("isoformat"),
-                            lambda data: hint.fromisoformat(data.replace("Z", "+00:00")))
+    if hint in (datetime.datetime, datetime.date, datetime.time):
+        return _scalar_form(hint, operator.methodcaller("isoformat"), hint.fromisoformat)
     if hint is datetime.timedelta:
         return _scalar_form(hint, lambda span: span // _MICROSECOND, lambda count: count * _MICROSECOND)
     if isinstance(hint, enum.EnumMeta):

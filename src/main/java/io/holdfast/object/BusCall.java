@@ -35,9 +35,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class BusCall extends Call {
-  /** Unlike Vert.x's own, it reads texts of any length. */
   /** An answer is copied several times on its way to a {@code JsonObject}. */
   private static final long HEAVIEST_ANSWER = Runtime.getRuntime().maxMemory() / 4;
+  /** Unlike Vert.x's own, it reads texts of any length. */
   private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
 
   private final Message<?> message;

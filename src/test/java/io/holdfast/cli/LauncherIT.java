@@ -104,21 +104,21 @@ class LauncherIT {
     Ended ended = run("ls");
     assertThat(ended.code()).as("%s", ended).isEqualTo(2);
     assertThat(ended.out()).isEmpty();
-    assertThat(ended.onlyError()).startsWith("holdfast: ").contains("Java is missing").contains("JDK, 17 or later");
+    assertThat(ended.onlyError()).startsWith("holdfast: ").contains("Java is missing").contains("JDK, 25 or later");
   }
 
   @Test
   void anOldJavaIsNamed() throws Exception {
-    java("11.0.2");
+    java("21.0.2");
     maven();
     Ended ended = run("ls");
     assertThat(ended.code()).as("%s", ended).isEqualTo(2);
-    assertThat(ended.onlyError()).contains("Java 11 is too old").contains("17");
+    assertThat(ended.onlyError()).contains("Java 21 is too old").contains("25");
   }
 
   @Test
   void withoutMavenItSaysThatMavenIsMissing() throws Exception {
-    java("17.0.1");
+    java("25.0.1");
     Ended ended = run("ls");
     assertThat(ended.code()).as("%s", ended).isEqualTo(2);
     assertThat(ended.onlyError()).startsWith("holdfast: ").contains("Maven is missing").contains(JAR);
@@ -126,7 +126,7 @@ class LauncherIT {
 
   @Test
   void aJarThatIsThereNeedsNoMaven() throws Exception {
-    java("21");
+    java("25");
     Files.createDirectories(root.resolve("target"));
     Files.writeString(root.resolve(JAR), "jar");
     Ended ended = run("call", "a b", "--json");
@@ -137,7 +137,7 @@ class LauncherIT {
 
   @Test
   void itBuildsWhenTheJarIsMissingOrOlderThanTheSourcesAndSaysSo() throws Exception {
-    java("17");
+    java("25");
     maven();
     Ended ended = run("ls");
     assertThat(ended.code()).as("%s", ended).isZero();
@@ -155,7 +155,7 @@ class LauncherIT {
 
   @Test
   void aBuildThatFailsSaysWhereItsLogIs() throws Exception {
-    java("17");
+    java("25");
     tool("mvn", "echo '[ERROR] no such thing'; exit 1");
     Ended ended = run("ls");
     assertThat(ended.code()).as("%s", ended).isEqualTo(2);
@@ -167,7 +167,7 @@ class LauncherIT {
 
   @Test
   void firstStartsAtOneTimeBuildOnce() throws Exception {
-    java("17");
+    java("25");
     maven();
     List<CommandRun> all = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -182,7 +182,7 @@ class LauncherIT {
 
   @Test
   void theLockOfABuilderThatWasKilledIsBroken() throws Exception {
-    java("17");
+    java("25");
     maven();
     Process gone = new ProcessBuilder("true").start();
     gone.waitFor();
@@ -195,7 +195,7 @@ class LauncherIT {
 
   @Test
   void itRunsFromAnywhereAndThroughLinks() throws Exception {
-    java("17");
+    java("25");
     maven();
     Path absolute = Files.createSymbolicLink(directory.resolve("absolute"), root.resolve("holdfast"));
     Path relative = Files.createSymbolicLink(directory.resolve("relative"), Path.of("absolute"));
@@ -207,7 +207,7 @@ class LauncherIT {
 
   @Test
   void argumentsAreReadAsUtf8WhereTheLocaleIsAnother() throws Exception {
-    tool("java", "[ \"$1\" = -version ] && echo 'openjdk version \"17\"' >&2; echo \"locale ${LC_ALL:-$LANG}\"");
+    tool("java", "[ \"$1\" = -version ] && echo 'openjdk version \"25\"' >&2; echo \"locale ${LC_ALL:-$LANG}\"");
     tool("javac", "exit 0");
     maven();
     for (String other : List.of("", "C", "POSIX")) {
@@ -225,7 +225,7 @@ class LauncherIT {
 
   @Test
   void furtherOptionsReachTheJvm() throws Exception {
-    java("17");
+    java("25");
     maven();
     Ended ended = start(root.resolve("holdfast"), Map.of("HOLDFAST_JAVA_OPTS", "-Xmx64m -Dx=y"), "ls").ended();
     assertThat(ended.out()).containsSubsequence("-Xmx64m", "-Dx=y", "-jar");
@@ -235,7 +235,7 @@ class LauncherIT {
   void theOptionsComeFromTheirFile() throws Exception {
     javaWithArchives();
     Files.writeString(root.resolve("conf/jvm.options"),
-        "# all -Dno\n\nall -Da=*\r\njava24 -Db\nshort -Dc\nserve -Dd other mine\nserve -De other\nprivate -Df");
+        "# all -Dno\n\nall -Da=*\r\nmadness -Db\nshort -Dc\nserve -Dd other mine\nserve -De other\nprivate -Df");
     assertThat(run("ls").out()).startsWith("-Da=*", "-Dc", "-jar");
     assertThat(start(root.resolve("holdfast"), Map.of("JAVA_TOOL_OPTIONS", "-Dmine"), "serve").ended().out())
         .startsWith("-Da=*", "-De", "-jar");
@@ -245,7 +245,7 @@ class LauncherIT {
 
   @Test
   void aCheckoutWithAutocrlfHasAScriptThatRuns() throws Exception {
-    java("17");
+    java("25");
     maven();
     Files.copy(Path.of(".gitattributes"), root.resolve(".gitattributes"));
     Path recorded = Files.createDirectories(root.resolve("src/test/resources")).resolve("recorded");
@@ -276,7 +276,7 @@ class LauncherIT {
 
   @Test
   void optionsThatJavaInheritsDisturbNeitherTheBuildNorTheClassArchive() throws Exception {
-    java("17");
+    java("25");
     maven();
     tool("mvn", Files.readString(tools.resolve("mvn")) + "echo \"$MAVEN_OPTS\" >\"" + directory + "/maven\"");
     tool("java", Files.readString(tools.resolve("java")) + "for a in \"$@\"; do case $a in"
@@ -291,11 +291,7 @@ class LauncherIT {
 
   /** A java that also makes class archives, and takes note of it. */
   private void javaWithArchives() throws Exception {
-    javaWithArchives("17");
-  }
-
-  private void javaWithArchives(String version) throws Exception {
-    java(version);
+    java("25");
     tool("java", Files.readString(tools.resolve("java")) + "\nfor a in \"$@\"; do case $a in"
         + " -XX:*=*.new/archive) echo made >\"${a#*=}\"; echo made >>\"" + directory
         + "/archives\" ;; esac; done");
@@ -327,7 +323,7 @@ class LauncherIT {
       assertThat(archiveOf(runWithCache("ls"))).isEqualTo("none");
       Path archive = files.await("\\d+-\\d+\\.jsa");
       assertThat(archive).hasContent("made");
-      assertThat(archiveOf(runWithCache("serve"))).isEqualTo(archive.toString());
+      assertThat(archiveOf(runWithCache("top"))).isEqualTo(archive.toString());
       Files.writeString(root.resolve(JAR), "another jar");
       assertThat(archiveOf(runWithCache("ls"))).as("the archive for a jar that was replaced").isEqualTo("none");
       assertThat(files.await("(?!" + archive.getFileName() + ")\\d+-\\d+\\.jsa")).hasContent("made");
@@ -335,7 +331,7 @@ class LauncherIT {
   }
 
   @Test
-  void theHostsOfAClusterGetAClassArchiveOfTheirOwn() throws Exception {
+  void theHostsOfAClusterGetAnAotCacheOfTheirOwn() throws Exception {
     javaWithArchives();
     Path alone = Files.writeString(directory.resolve("alone.json"), "{\"cluster\": {\"secretFile\": null}}");
     Path joined = Files.writeString(directory.resolve("joined.json"), "{\"cluster\": {\"secretFile\": \"s\"}}");
@@ -343,16 +339,17 @@ class LauncherIT {
       runWithCache("ls");
       String common = files.await("\\d+-\\d+\\.jsa").toString();
       assertThat(archiveOf(runWithCache("serve", "--cluster-secret-file", "s"))).as("meanwhile").isEqualTo(common);
-      String own = files.await("cluster\\d+-\\d+\\.jsa").toString();
-      assertThat(archiveOf(runWithCache("serve", "--cluster-secret-file=s"))).isEqualTo(own);
-      assertThat(archiveOf(runWithCache("serve", "--config", joined.toString()))).isEqualTo(own);
-      assertThat(archiveOf(runWithCache("serve", "--config", alone.toString()))).isEqualTo(common);
+      String own = "-XX:AOTCache=" + files.await("clusteraot\\d+-\\d+\\.jsa");
+      assertThat(runWithCache("serve", "--cluster-secret-file=s").out()).contains(own);
+      assertThat(runWithCache("serve", "--config", joined.toString()).out()).contains(own);
+      assertThat(runWithCache("serve", "--config", alone.toString()).out()).doesNotContain(own);
+      files.await("aot\\d+-\\d+\\.jsa");
     }
   }
 
   @Test
-  void aHostOnJava25GetsAnAotCacheUnlessItsOptionsRuleThatOut() throws Exception {
-    javaWithArchives("25");
+  void aHostGetsAnAotCacheUnlessItsOptionsRuleThatOut() throws Exception {
+    javaWithArchives();
     try (NewFiles files = new NewFiles(cache())) {
       runWithCache("ls");
       String common = files.await("\\d+-\\d+\\.jsa").toString();
@@ -384,7 +381,7 @@ class LauncherIT {
 
   @Test
   void aJavaThatMakesNoArchiveIsAskedOnce() throws Exception {
-    java("17");
+    java("25");
     Files.createDirectories(root.resolve("target"));
     Files.writeString(root.resolve(JAR), "jar");
     try (NewFiles files = new NewFiles(cache())) {
@@ -408,7 +405,7 @@ class LauncherIT {
 
   @Test
   void withoutSourcesItRunsTheJarBesideIt() throws Exception {
-    java("17");
+    java("25");
     Files.delete(root.resolve("pom.xml"));
     Ended missing = run("ls");
     assertThat(missing.code()).as("%s", missing).isEqualTo(2);

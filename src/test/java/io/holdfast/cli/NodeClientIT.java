@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeClientIT {
   private static final Path REPOSITORY = Path.of("").toAbsolutePath();
   private static final Path EXAMPLE = REPOSITORY.resolve("examples/node-client");
-  static final List<String> TYPESCRIPT = List.of("typescript@7.1.2", "@types/node@18");
+  static final List<String> TYPESCRIPT = List.of("typescript@7.1.2", "@types/node@26");
 
   @TempDir
   static Path directory;

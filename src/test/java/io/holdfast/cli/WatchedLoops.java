@@ -47,7 +47,7 @@ public final class WatchedLoops {
         + Path.of(BlockHound.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<String> command = HostJvm.javaFrom(classPath, "-XX:+AllowRedefinitionToAddDeleteMethods",
         "-Djdk.attach.allowAttachSelf=true");
-    command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile")); // with an agent, it crashes Java 17
+    command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile")); // with an agent, it can crash the JVM
     command.add(WatchedLoops.class.getName());
     return command;
   }

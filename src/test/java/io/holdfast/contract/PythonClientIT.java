@@ -2,7 +2,6 @@ package io.holdfast.contract;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.holdfast.kit.HostJvm;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -39,18 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @Tag("lane:clients") @Tag("actor") @Tag("api") @Tag("clients/python")
 class PythonClientIT {
-  private static final int OLDEST = 9;
   private static final int SECONDS = 300; // for each test
   private static final String SELECTED = System.getProperty("holdfast.cases", "");
   private static final String BORROWER = Path.of("clients/python/tests/borrowed_host.py").toAbsolutePath().toString();
 
   /** A line from {@code tests/plan.py}. */
-  record Run(String module, String python, String[] packages, String[] tests) {
+  record Run(String module, String[] packages, String[] tests) {
   }
 
   /** Many tests wait for a lease or a time limit to end, so several modules run at once. */
   private final ExecutorService threads = Executors.newFixedThreadPool(3);
-  private final Map<String, Interpreter> pythons = new LinkedHashMap<>();
   private final LongAdder brokenConnections = new LongAdder();
   private Path socket;
   private HostLender lender;
@@ -59,9 +55,7 @@ class PythonClientIT {
   void start(@TempDir Path directory) throws IOException {
     socket = directory.resolve("hosts");
     lender = new HostLender(socket);
-    PythonScript.installed().stream().filter(python -> python.isAtLeast(OLDEST))
-        .forEach(python -> pythons.put("3." + python.minor(), python));
-    assumeTrue(!pythons.isEmpty(), "no Python 3." + OLDEST + " or later is installed");
+    PythonScript.assumeForClient();
   }
 
   @AfterEach
@@ -87,19 +81,18 @@ class PythonClientIT {
 
   private List<DynamicTest> begin(String build) throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (String line : PythonScript.plan(build, pythons.keySet())) {
+    for (String line : PythonScript.plan(build)) {
       Run run = Json.decodeValue(line, Run.class);
       if (run.module.matches(".*(" + SELECTED + ").*")) {
-        String title = run.module + " on Python " + run.python;
         Future<?> ended = threads.submit(() -> run(run));
-        tests.add(dynamicTest(title, () -> await(ended, title, Duration.ofMinutes(30))));
+        tests.add(dynamicTest(run.module, () -> await(ended, run.module, Duration.ofMinutes(30))));
       }
     }
     return tests;
   }
 
   private Void run(Run run) throws IOException {
-    Interpreter python = pythons.get(run.python);
+    Interpreter python = PythonScript.assumeForClient();
     Map<String, String> environment = new HashMap<>(Map.of("HOLDFAST_TEST_KEY", ContractHost.KEY,
         "HOLDFAST_COMMAND", quoted(List.of(python.program().toString(), "-S", BORROWER, socket.toString())),
         "HOLDFAST_TEST_REAL_COMMAND", quoted(HostJvm.command("-Xmx256m"))));

@@ -1,7 +1,6 @@
 package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -46,7 +45,7 @@ class DrillIT {
   @Test
   void theBooksAgreeWhateverTheOperatorDoes(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
-    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
+    PythonScript.assumeForClient();
     List<Act> acts = CHOSEN.isEmpty() ? drawn() : Stream.of(CHOSEN.split(",")).map(DrillIT::named).toList();
     String title = "The drill with -Dholdfast.drill.seed=" + SEED;
     System.out.println(title + ", in " + directory + ": " + acts.stream().map(Act::name).toList());

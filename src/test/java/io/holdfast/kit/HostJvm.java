@@ -69,9 +69,7 @@ public final class HostJvm {
   private static List<String> options(String classPath) {
     List<String> options = new ArrayList<>(List.of("-Dio.netty.jfr.enabled=false"));
     options.addAll(List.of(SHORT_LIVED.split(" ")));
-    if (Runtime.version().feature() >= 24) { // as the launcher does
-      options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
-    }
+    options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
     String electionTimeoutMs = System.getProperty(ClusterTurn.ELECTION_TIMEOUT);
     if (electionTimeoutMs != null) {
       options.add("-D" + ClusterTurn.ELECTION_TIMEOUT + "=" + electionTimeoutMs);

@@ -33,6 +33,8 @@ public final class PythonScript {
   private static final Pattern NAME = Pattern.compile(OS.WINDOWS.isCurrentOs() ? "python(3\\.(\\d+))?\\.exe"
       : "python3(\\.(\\d+))?");
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)(\\..*)?");
+  /** The minor version that the package {@code holdfast} needs. */
+  public static final int OF_CLIENT = 15;
   private static final int OLDEST = 8;
   private static final int SECONDS = 180;
   private static final String CLIENT = Path.of("clients", "python").toAbsolutePath().toString();
@@ -66,7 +68,8 @@ public final class PythonScript {
 
   /** The newest. Skips the test unless it can run Holdfast's own client. */
   public static Interpreter assumeForClient() {
-    return newest().filter(python -> python.isAtLeast(9)).orElseGet(() -> abort("no Python 3.9 or later is installed"));
+    return newest().filter(python -> python.isAtLeast(OF_CLIENT))
+        .orElseGet(() -> abort("no Python 3." + OF_CLIENT + " or later is installed"));
   }
 
   /** As {@link #all}, but skips the test when there is none. */
@@ -179,9 +182,9 @@ public final class PythonScript {
     run(python.program(), arguments, all, seconds);
   }
 
-  /** What {@code tests/plan.py} selects for "ci" or "release", on these versions of Python. */
-  public static List<String> plan(String build, Collection<String> versions) throws IOException {
-    List<String> arguments = Stream.concat(Stream.of("-m", "tests.plan", build), versions.stream()).toList();
+  /** What {@code tests/plan.py} selects for "ci" or "release". */
+  public static List<String> plan(String build) throws IOException {
+    List<String> arguments = List.of("-m", "tests.plan", build);
     return run(newest().orElseThrow().program(), arguments, Map.of("PYTHONPATH", CLIENT), SECONDS);
   }
 

@@ -214,7 +214,7 @@ class CopyCheckTest {
         new Refused(new Counting(0), "Counting.count would come back changed"),
         new Refused(new Masked("123"), "Masked.secret"),
         new Refused(new Various(new Timestamp(0), null, null, null, null, null), "Timestamp"),
-        new Refused(new Various(null, new Locale("no such"), null, null, null, null), "Various.locale"),
+        new Refused(new Various(null, Locale.of("no such"), null, null, null, null), "Various.locale"),
         new Refused(new Various(null, null, JsonObject.of("day", DayOfWeek.MONDAY), null, null, null), "Various.json"));
   }
 

@@ -93,6 +93,7 @@ import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.LinkedMultiValueMap;
 
 /** Classes of the JDK and of libraries, each as a durable object with seeded calls. Holdfast's authors wrote none. */
+@SuppressWarnings("deprecation") // programs still use the bags of Commons Collections
 public final class ForeignClasses {
   private static final int CALLS = TestExtent.of(20, 300);
 

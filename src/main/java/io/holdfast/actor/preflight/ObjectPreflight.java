@@ -20,7 +20,6 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -193,8 +192,7 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     });
     vertx.deployVerticle(once, new DeploymentOptions().setConfig(new JsonObject())
         .setClassLoader(recipe.factory().getClass().getClassLoader())
-        .setThreadingModel(((VertxInternal) vertx).isVirtualThreadAvailable() ? ThreadingModel.VIRTUAL_THREAD
-            : ThreadingModel.WORKER)).compose(vertx::undeploy).await();
+        .setThreadingModel(ThreadingModel.VIRTUAL_THREAD)).compose(vertx::undeploy).await();
     return result[0];
   }
 }

@@ -74,8 +74,8 @@ public final class ActorMaps {
     }
 
     @Override
-    public V operate(K key, V value, DecisionMaker<? super V> decision) {
-      K next = value == null && !DecisionMaker.REMOVE.equals(decision) ? ceilingKey(key) : null;
+    public V operate(K key, V value, DecisionMaker<V> decision) {
+      K next = value == null && decision != DecisionMaker.<V>removeDecision() ? ceilingKey(key) : null;
       return super.operate(next == null ? key : next, value, decision);
     }
   }

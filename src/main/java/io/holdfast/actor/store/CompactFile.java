@@ -4,6 +4,7 @@ import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.h2.mvstore.FileStore;
+import org.h2.mvstore.FreeSpaceBitSet;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
@@ -202,9 +204,20 @@ class CompactFile extends SingleFileStore {
   /** Replaced for the same reason. */
   @Override
   protected void shrinkStoreIfPossible(int leastPercent) {
-    long end = getAfterLastBlock_() * BLOCK_BYTES;
+    long end = endOfUsedSpace();
     if (end < size()) {
       truncate(end);
+    }
+  }
+
+  /** The store has no public way to tell. */
+  private long endOfUsedSpace() {
+    try {
+      Method end = FreeSpaceBitSet.class.getDeclaredMethod("getLastFree");
+      end.setAccessible(true);
+      return (long) end.invoke(freeSpace);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of MVStore hides its gaps; use the one that Holdfast brings", e);
     }
   }
 

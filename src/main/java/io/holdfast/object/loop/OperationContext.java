@@ -87,7 +87,7 @@ public final class OperationContext {
 
   /** A virtual thread in {@code Future.await} has given up its context, which an interrupt would leave stuck. */
   public static boolean isSuspended(Thread thread) {
-    return thread.getClass().getName().endsWith("VirtualThread") && Stream.of(thread.getStackTrace())
+    return thread.isVirtual() && Stream.of(thread.getStackTrace())
         .anyMatch(frame -> frame.getClassName().startsWith("io.vertx.core.") && frame.getMethodName().equals("await"));
   }
 

@@ -1,7 +1,6 @@
 package io.holdfast.server.settings;
 
 import io.holdfast.overview.Ages;
-import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -37,20 +36,11 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
   /** The terminal of this process. */
   public static Terminal ofProcess() {
     Map<String, String> environment = System.getenv();
-    // Java 17 cannot ask about standard error alone; the launcher can, and says so
+    // Java cannot ask about standard error alone; the launcher can, and says so
     boolean interactive = environment.getOrDefault("HOLDFAST_TERMINAL", System.console() == null ? "0" : "1")
         .equals("1");
     return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive,
-        interactive && isTerminal(System.console()), new StopSignal());
-  }
-
-  /** Java 22 to 24 have a console even if the output is a pipe. */
-  private static boolean isTerminal(Console console) {
-    try {
-      return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException beforeJava22) {
-      return true;
-    }
+        interactive && System.console() != null, new StopSignal());
   }
 
   /**

@@ -203,8 +203,7 @@ abstract class ViewContract {
   }
 
   static Stream<ThreadingModel> modelsThatMayBlock() {
-    return Runtime.version().feature() >= 21 ? Stream.of(ThreadingModel.WORKER, ThreadingModel.VIRTUAL_THREAD)
-        : Stream.of(ThreadingModel.WORKER);
+    return Stream.of(ThreadingModel.WORKER, ThreadingModel.VIRTUAL_THREAD);
   }
 
   /** The verticle is the first to use the objects, and its context can run nothing else meanwhile. */

@@ -116,8 +116,7 @@ class SlowMethodsTest {
   }
 
   static Stream<ThreadingModel> blockingModels() {
-    return Stream.of(ThreadingModel.WORKER, ThreadingModel.VIRTUAL_THREAD)
-        .limit(Runtime.version().feature() >= 21 ? 2 : 1);
+    return Stream.of(ThreadingModel.WORKER, ThreadingModel.VIRTUAL_THREAD);
   }
 
   static Stream<ThreadingModel> models() {

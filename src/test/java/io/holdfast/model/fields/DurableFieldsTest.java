@@ -448,7 +448,7 @@ class DurableFieldsTest {
         Arguments.of(new IllegalStateException(), "whose fields are closed"),
         Arguments.of(List.of(new ReentrantLock()), "its field any[] holds a java.util.concurrent.locks.ReentrantLock"),
         Arguments.of(new Team("red", LoggerFactory.getLogger("other")), "its field any.log is not stored, and no"),
-        Arguments.of(new Locale("x-secret"), "would come back changed"),
+        Arguments.of(Locale.of("x-secret"), "would come back changed"),
         Arguments.of(new AtomicReference<>(cycle), "leads back to"),
         Arguments.of(deep, "more than 90 deep"),
         Arguments.of(BigInteger.TEN.pow(20_000), "cannot be stored"),
