@@ -395,7 +395,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** A class answers later: hold every other operation back until it does. */
   private void await(Call call, OperationModel operation, Future<?> future) {
     long graceMs = isOfPlainClass() && object.threads() == null ? Math.min(turns.waitedMs() / 2, LATE_START_MS) : 0;
-    turns.hold(call);
+    turns.hold(call, future::isComplete);
     if (object instanceof UserObject<?> user) {
       user.awaits(call);
     }
@@ -433,7 +433,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Holds the object back for a batch over several objects. */
   private void join(JoinCall call) {
-    turns.hold(call);
+    turns.hold(call, () -> false);
     BatchMember member = new BatchMember(live, turn, call, end -> {
       completeHeld(call, end);
       turns.drainLater(); // the other objects are let go first

@@ -25,6 +25,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -70,6 +71,7 @@ final class TurnQueue {
   private boolean isFrozen;
   private Predicate<Call> passes; // null unless it is paused
   private Call pending; // a class's Future is awaited: nothing else may run
+  private BooleanSupplier hasOutcome; // of the pending call
 
   /**
    * @param runner runs a call whose turn has come
@@ -366,8 +368,9 @@ final class TurnQueue {
   }
 
   /** Holds all turns back until {@link #release}, because the call's class answers later. */
-  void hold(Call call) {
+  void hold(Call call, BooleanSupplier hasOutcome) {
     pending = call;
+    this.hasOutcome = hasOutcome;
     watchQueued();
   }
 
@@ -498,6 +501,7 @@ final class TurnQueue {
 
   void release() {
     pending = null;
+    hasOutcome = null;
   }
 
   /** Lets other calls run while this one goes on. Does nothing unless it holds the turn. */
@@ -581,14 +585,24 @@ final class TurnQueue {
      * it is checked when the call's turn comes. The call is refused if the awaited operation led to it.
      */
     void watch() {
+      watchDeadline();
+      if (wayFromAwaited() != null) {
+        // A method that began late, as after its class was read, may be on this very stack and about to return.
+        live.host.run(this::refuseCycle);
+      }
+    }
+
+    private String wayFromAwaited() {
       Origin awaited = live.object.isReentrant() ? null : live.object.origin();
-      String way = call.origin() == null || awaited == null ? null : call.origin().wayFrom(awaited);
+      return call.origin() == null || awaited == null ? null : call.origin().wayFrom(awaited);
+    }
+
+    private void refuseCycle() {
+      String way = pending == null || hasOutcome.getAsBoolean() ? null : wayFromAwaited();
       if (way != null) {
         refuse(new Denied(call + " was refused because it would wait for ever: " + way + " -> " + live.name + ". '"
             + live.name + "' runs one operation at a time, and the one that led to this call is not finished. Return "
             + "from it first and call afterwards, or call the method on 'this'"));
-      } else {
-        watchDeadline();
       }
     }
 

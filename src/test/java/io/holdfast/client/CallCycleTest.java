@@ -53,6 +53,13 @@ class CallCycleTest extends HostPerTest {
     }
   }
 
+  /** Only one test calls it. The first call of a class begins late, because the files of the class are read. */
+  public static final class Newcomer extends Caller {
+    Newcomer(SharedObjects objects) {
+      super(objects);
+    }
+  }
+
   @OnWorker
   public static final class Blocking {
     private final SharedObjects objects;
@@ -112,7 +119,7 @@ class CallCycleTest extends HostPerTest {
 
   @Test
   void aCallThatNobodyWaitsForRunsWhenTheOperationIsOver() throws Exception {
-    Caller bob = new Caller(objects);
+    Caller bob = new Newcomer(objects);
     await(host.deployPlain("bob", bob));
     deploy("payroll");
     assertThat(await(objects.call("bob", "follow_without_waiting", List.of("payroll", "bob"))))
