@@ -58,7 +58,7 @@ class StateMendingTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
       stage=LOST     | one of PAYING, PAID, CANCELLED
       count=many     | 'count' takes a whole number
       count=null     | 'count' takes a whole number

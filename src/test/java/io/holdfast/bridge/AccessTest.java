@@ -158,19 +158,20 @@ class AccessTest extends BridgeUsers {
   @Test
   void aBatchOverSeveralObjectsNeedsThePermissionForEachCall() {
     RawClient owner = client();
-    owner.create("queue", "jobs/1");
-    owner.create("counter", "seen/1");
+    owner.create("queue", "jobs/batch");
+    owner.create("counter", "seen/batch");
     owner.create("counter", "both");
     RawClient ana = ana();
-    JsonObject look = callOf("seen/1", "get");
-    assertThat(call(ana, "", "batch", List.of(callOf("both", "add"), look, callOf("jobs/1", "put", "x"))))
+    JsonObject look = callOf("seen/batch", "get");
+    assertThat(call(ana, "", "batch", List.of(callOf("both", "add"), look, callOf("jobs/batch", "put", "x"))))
         .isEqualTo(new JsonArray().add(1).add(0).addNull());
-    for (JsonObject other : List.of(callOf("seen/1", "add"), callOf("jobs/1", "get"), callOf("hidden", "get"))) {
+    for (JsonObject other : List.of(callOf("seen/batch", "add"), callOf("jobs/batch", "get"), callOf("hidden", "get"))) {
       assertThat(failure(ana, "", "batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
       assertThat(failure(ana, "both", "$batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
     }
     assertThat(failure(ana, "", "batch", List.of(callOf("both", "after"), look))).contains("plans calls");
     assertThat(call(owner, "both", "get")).isEqualTo(1);
+    call(owner, "both", "drop"); // the tests share the host
   }
 
   private static JsonObject callOf(String object, String operation, Object... arguments) {
@@ -181,16 +182,16 @@ class AccessTest extends BridgeUsers {
   void aUserPlansOnlyCallsThatTheyMayMake() {
     users.replace(UsersFile.EMPTY.with(anaMay(permission("jobs/*", "queue", "put"), permission("plans", "", "*"))));
     RawClient owner = client();
-    owner.create("queue", "jobs/1");
+    owner.create("queue", "jobs/planned");
     owner.create("schedule", "plans");
     owner.create("queue", "hidden");
     RawClient ana = ana();
-    assertThat(call(ana, "plans", "after", "fine", 0, planned("jobs/1", "put", "work"))).isEqualTo(true);
-    assertThat(call(owner, "jobs/1", "get", 10_000)).isEqualTo("work");
-    for (JsonObject other : List.of(planned("hidden", "put", 1), planned("jobs/1", "drop"),
+    assertThat(call(ana, "plans", "after", "fine", 0, planned("jobs/planned", "put", "work"))).isEqualTo(true);
+    assertThat(call(owner, "jobs/planned", "get", 10_000)).isEqualTo("work");
+    for (JsonObject other : List.of(planned("hidden", "put", 1), planned("jobs/planned", "drop"),
         planned("jobs/no", "put", 1), planned("plans", "$batch", List.of(callOf("hidden", "put", 1))),
         planned("", "create", "queue", "jobs/3"),
-        planned("jobs/1", "batch", List.of(new JsonObject().put("op", "get"))),
+        planned("jobs/planned", "batch", List.of(new JsonObject().put("op", "get"))),
         planned("plans", "after", "x", 0, planned("hidden", "put", 1)))) {
       assertThat(failure(ana, "plans", "after", "x", 0, other)).as("%s", other).matches("(Denied|NoSuchObject):.*");
       assertThat(failure(ana, "plans", "batch", List.of(new JsonObject().put("op", "after")

@@ -21,7 +21,7 @@ class JournalPackagesTest {
   private static final DescribedPredicate<JavaClass> BOTTOM = belongToAnyOf(Journal.class, JournalOptions.class,
       BadJournal.class, JournalInUse.class, Replica.class, ReplyContext.class, JournalLoad.class, JournalCopy.class,
       ReplayProgress.class, MemoryJournal.class, Scratch.class, HeapTooSmall.class, DiskHealth.class,
-      LogRetention.class, FilePin.class);
+      LogRetention.class, FilePin.class, MissingExtension.class);
   private static final DescribedPredicate<JavaClass> TOP = resideInAPackage(ROOT).and(DescribedPredicate.not(BOTTOM));
 
   @Test

@@ -43,6 +43,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Enumeration;
 import java.util.IntSummaryStatistics;
 import java.util.Iterator;
@@ -133,6 +134,9 @@ class ForeignClassesTest extends WithHost {
 
   /** Each class gets one kind of proxy: a subclass costs more, so it is for those with hardly any interface. */
   private static boolean canWrap(Proxying way, Object bean) {
+    if (bean instanceof List && bean instanceof Deque) { // no proxy can have the reversed() of both
+      return way == Proxying.BARE;
+    }
     boolean hasInterface = !(bean instanceof IntObjectHashMap) // as a raw Map, it would get words as keys
         && Stream.of(ClassUtils.getAllInterfaces(bean)).anyMatch(each -> each.getMethods().length > 3);
     return switch (way) {
