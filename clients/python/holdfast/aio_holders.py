@@ -5,9 +5,10 @@ its own, which only stands in for the caller. The hidden task of `gather(helper(
 itself, and leaves them to the task that waits for it."""
 import asyncio
 import functools
+import inspect
 import sys
 import weakref
-from types import FrameType, FunctionType, MethodType
+from types import FrameType
 from typing import Any, Callable, Dict, List, NamedTuple, Optional, Set, Tuple, TypeVar, cast
 
 from .aio_proxy import Answer
@@ -175,27 +176,11 @@ def for_calling_task(method: Callable[..., Answer[V]], *args: Any) -> Answer[V]:
 
 def of_calling_task(method: F) -> F:
     """Applies `for_calling_task` to an `async def` method."""
-    return cast(F, _CallersMethod(method))
-
-
-class _CallersMethod:
-    """Passes for the coroutine function that it wraps, so that `inspect` and `mock` know that its result is awaited.
-    A real one runs no code when it is called, and `inspect.markcoroutinefunction` needs Python 3.12."""
-
-    __class__ = FunctionType  # type: ignore[assignment]
-
-    def __init__(self, method: Any) -> None:
-        self._method = method
-        functools.update_wrapper(self, method)
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._method, name)
-
-    def __get__(self, proxy: Any, owner: Any = None) -> Any:
-        return self if proxy is None else MethodType(self, proxy)
-
-    def __call__(self, *args: Any, **keywords: Any) -> Any:
-        return for_calling_task(functools.partial(self._method, *args, **keywords))
+    @functools.wraps(method)
+    def call(*args: Any, **keywords: Any) -> Any:
+        return for_calling_task(functools.partial(method, *args, **keywords))
+    # A real coroutine function runs no code when it is called. The mark tells `mock` that the result is awaited.
+    return cast(F, inspect.markcoroutinefunction(call))
 
 
 async def _run_for(asker: TaskHolder, caller: Caller, method: Callable[..., Answer[V]], *args: Any) -> V:

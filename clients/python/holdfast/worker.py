@@ -2739,7 +2739,7 @@ def _call_at(code: types.CodeType, offset: int) -> Optional[Tuple[Expression, Li
 
 def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
     name = step.opname
-    if name in ("LOAD_CONST", "LOAD_SMALL_INT"):
+    if name in ("LOAD_CONST", "LOAD_SMALL_INT", "LOAD_COMMON_CONSTANT"):
         stack.append(("constant", step.argval))
     elif name.startswith("LOAD_FAST") or name in ("LOAD_DEREF", "LOAD_GLOBAL"):
         stack += [("name", each) for each in (step.argval if type(step.argval) is tuple else [step.argval])]

@@ -285,7 +285,7 @@ class ArgumentsTest(ArgumentsCase):
             """
         lines = "import dataclasses, datetime, typing\nif typing.TYPE_CHECKING:\n    from decimal import Decimal\n" \
                 "@dataclasses.dataclass\nclass Line:\n    price: Decimal\n    wait: datetime.timedelta"
-        for head in ["from __future__ import annotations\n"] + [""] * (sys.version_info >= (3, 14)):
+        for head in "from __future__ import annotations\n", "":
             with tempfile.TemporaryDirectory() as folder, mock.patch.object(sys, "path", [folder, *sys.path]):
                 files = {"shop": self.source(source), "shop_lines": lines, "shop_heavy": ""}
                 for name, text in files.items():

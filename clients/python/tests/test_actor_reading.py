@@ -167,8 +167,7 @@ class VersionsTest(DeployingCase):
 
     def test_arguments_that_a_type_checker_accepts_fit(self) -> None:
         cases = [("Union[Sequence[int], date]", "Pair(1, 2)"), ("Union[float, Decimal]", "Level.LOW")]
-        if sys.version_info >= (3, 11):
-            cases += [("tuple[int, %s]" % rest, "1, 'a', 'b'") for rest in ("*tuple[str, ...]", "Unpack[Texts]")]
+        cases += [("tuple[int, %s]" % rest, "1, 'a', 'b'") for rest in ("*tuple[str, ...]", "Unpack[Texts]")]
         for hint, code in cases:
             module = self.load("class Pair(NamedTuple): a: int; b: int", "class Level(enum.IntEnum): LOW = 1",
                                "Texts = tuple[str, ...]", shop("def same(self, value: %s): return value" % hint))

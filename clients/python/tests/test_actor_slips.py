@@ -1,6 +1,5 @@
 """Code of actors and tasks that would not do what it seems to say. Each case runs in the kit and on a host."""
 import asyncio
-import builtins
 import copy
 import dataclasses
 import gc
@@ -22,8 +21,6 @@ from holdfast.actors.own_errors import ORIGIN, error_in
 from .buyers import heard, steps
 from .host import starts_hosts
 from .programs import LATEST_S
-
-has_groups = unittest.skipUnless(hasattr(builtins, "ExceptionGroup"), "groups of errors need Python 3.11")
 
 
 class OverBudget(holdfast.DoNotRetry):
@@ -242,7 +239,6 @@ class Cases:
         self.assertEqual((True, True, "down"),
                          (isinstance(native, Bank.ConnectionError), isinstance(native, ConnectionError), str(native)))
 
-    @has_groups
     def test_do_not_retry_ends_a_task_from_inside_a_task_group(self: Any) -> None:
         attempt, error = self.of_work("group")
         self.assertIsInstance(error, OverBudget)
@@ -356,9 +352,8 @@ class ErrorsTest(unittest.TestCase):
         for made in pickle.loads(pickle.dumps(error)), copy.deepcopy(error):
             self.assertEqual((Failed, 3, "Frozen: no"), (type(made), made.code, str(made)))
 
-    @has_groups
     def test_groups_may_be_nested_wrapped_or_circular(self) -> None:
-        group = builtins.ExceptionGroup
+        group = ExceptionGroup
         own, wrapper = OverBudget(1), RuntimeError()
         nested = wrapper.__cause__ = group("", [ValueError(), group("", [own])])
         self.assertEqual((True, own, wrapper),

@@ -4,7 +4,6 @@ import enum
 import ipaddress
 import subprocess
 import sys
-import unittest
 import uuid
 from collections import Counter, OrderedDict, defaultdict, deque, namedtuple
 from datetime import date
@@ -85,7 +84,6 @@ class TypesTest(HolderCase):
             (tuple[Path, Fraction, complex, bytearray, range, ipaddress.IPv6Network],
              (Path("/a"), Fraction(1, 3), 1 + 2j, bytearray(b"a"), range(3), ipaddress.ip_network("::/8"))))
 
-    @unittest.skipUnless(sys.version_info >= (3, 12), "no type statement here")
     def test_an_alias_may_contain_itself(self) -> None:
         made: Any = {"Paid": Paid}
         exec("type Tree[T] = list[Tree[T]] | T", made)

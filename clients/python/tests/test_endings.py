@@ -39,7 +39,6 @@ class NotingHost(ScriptedHost):
         super().dismiss(connection, frame)
 
 
-# Until 3.12.4, a process ran its finalizers before its threads had ended. Early 3.12 starts no thread by then.
 class EndingsTest(unittest.TestCase):
     def check(self, program: str, *arguments: str) -> None:
         with NotingHost() as host:

@@ -1,5 +1,4 @@
 """The FastAPI service of docs/python.md, its tests, and the fixtures that these use."""
-import configparser
 import http.client
 import os
 import pathlib
@@ -7,6 +6,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
 
 import holdfast
@@ -74,9 +74,8 @@ class FastApiTest(unittest.TestCase):
 
     def test_each_test_has_an_empty_host(self) -> None:
         (self.directory / "test_more.py").write_text(MORE_TESTS)
-        project = configparser.ConfigParser()  # Python 3.9 reads no TOML
-        project.read(os.path.join(PACKAGES, "pyproject.toml"))
-        plugin = project["project.entry-points.pytest11"]["holdfast"].strip('"')
+        project = tomllib.loads(pathlib.Path(PACKAGES, "pyproject.toml").read_text())["project"]
+        plugin = project["entry-points"]["pytest11"]["holdfast"]
         said = subprocess.run([sys.executable, "-m", "pytest", "-p", plugin], cwd=self.directory, env=self.environment,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=400)
         self.assertEqual((0, True), (said.returncode, " 10 passed" in said.stdout), said.stdout)

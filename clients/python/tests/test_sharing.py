@@ -8,7 +8,6 @@ import os
 import queue
 import random
 import signal
-import sys
 import threading
 import time
 import unittest
@@ -20,8 +19,6 @@ from holdfast.sync import _take
 
 from .host import HOST, KEY
 from .seeds import SEED
-
-with_safe_locks = unittest.skipIf(sys.version_info < (3, 10), "here a signal can keep 'with' from releasing a lock")
 
 
 def take_one(jobs, results):
@@ -110,7 +107,6 @@ class SharingTest(unittest.TestCase):
             os.environ.update(environment)
         self.assertEqual(10, numbers["a"])
 
-    @with_safe_locks
     def test_an_interrupted_get_takes_nothing(self):
         jobs = self.manager.Queue()
 
@@ -135,7 +131,6 @@ class SharingTest(unittest.TestCase):
             signal.setitimer(signal.ITIMER_REAL, 0)
             signal.signal(signal.SIGALRM, before)
 
-    @with_safe_locks
     def test_an_interrupted_thread_leaves_no_lock_behind(self):
         def interrupt(number, frame):
             raise Interrupted

@@ -48,7 +48,8 @@ def make(kind: Any, *values: Any) -> Any:
         return kind(*values)
     if "inner" in kind.model_fields:
         return kind(inner=kind.model_fields["inner"].annotation(*values))
-    return kind(**{name: value for name, value in zip(kind.model_fields, values) if value is not None})
+    given = zip(kind.model_fields, values, strict=False)
+    return kind(**{name: value for name, value in given if value is not None})
 
 
 def ask(question: str, call: Callable[[], Any]) -> None:

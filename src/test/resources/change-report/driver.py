@@ -11,7 +11,7 @@ releases = [classes_of(importlib.import_module("release%d" % each).__name__) for
 
 def kits(accepted: str) -> None:
     """Writes the report of each case into a file."""
-    for first, second, third in zip(*releases):
+    for first, second, third in zip(*releases, strict=True):
         kit = holdfast.ActorKit(first, 1)
         for key in 1, 2:
             kit.other(first, key).fill(15 * key)

@@ -58,8 +58,8 @@ function stateIn(text) {
   let state;
   try {
     state = parse(text);
-  } catch ({ message }) {
-    throw new Error(`This is not JSON: ${message}`);
+  } catch (error) {
+    throw new Error(`This is not JSON: ${error.message}`, { cause: error });
   }
   if (!(state instanceof Map)) {
     throw new Error('A state is a JSON object: put its components between { and }.');
