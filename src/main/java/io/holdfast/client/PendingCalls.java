@@ -68,6 +68,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   private final ConcurrentLinkedQueue<Runnable> arriving = new ConcurrentLinkedQueue<>(); // calls and cancellations
   private final AtomicBoolean arrivalWaits = new AtomicBoolean();
   private final Map<Long, PendingCall> pending = new LinkedHashMap<>();
+  private long firstDeadlineMs = Call.NO_DEADLINE; // no pending call has an earlier one
   final WaitingCalls<PendingCall> places = new WaitingCalls<>(this); // the same calls
   private volatile SocketLoan loan; // null while there is none
   private volatile boolean isLeaving;
@@ -138,9 +139,14 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
       call.fail(refusal);
       return;
     }
-    pending.put(waiting.number, waiting);
+    remember(waiting);
     places.add(waiting);
     cancelWhenAsked(call, waiting.number);
+  }
+
+  private void remember(PendingCall waiting) {
+    pending.put(waiting.number, waiting);
+    firstDeadlineMs = Math.min(firstDeadlineMs, waiting.call.deadlineMs());
   }
 
   /** Such a call is older than those that are arriving. */
@@ -288,7 +294,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     SocketLoan.LentCall lent = ending.end();
     if (lent != null) {
       PendingCall written = new PendingCall(lent.call(), ending.number(), lent.sentMs());
-      pending.put(written.number, written);
+      remember(written);
       places.addSent(written);
       sent(written, lent.sentMs());
     }
@@ -390,11 +396,10 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   /** Fails the calls that have waited for too long. */
   void tick(long now) {
     boolean isConnected = path.link != null;
-    failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
-        && now >= waiting.call.deadlineMs() + (isConnected && waiting.sent ? GRACE_MS : 0)
-        && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
-            ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
-            : unsentInTime(waiting));
+    endLoan();
+    if (now >= firstDeadlineMs) { // otherwise each tick would read a whole burst
+      failOverdue(now, isConnected);
+    }
     boolean isStuck = !canSend() || places.isFull(); // otherwise they only wait for the windows of their objects
     BridgeAddress address = path.address;
     places.sweep(now, waiting -> isStuck && !waiting.sent && now - waiting.madeMs >= address.patienceMs(),
@@ -402,6 +407,16 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
             + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
             + places.inFlight() + " unanswered calls, its limit")));
     lend();
+  }
+
+  private void failOverdue(long now, boolean isConnected) {
+    failWhere(waiting -> waiting.call.deadlineMs() != Call.NO_DEADLINE
+        && now >= waiting.call.deadlineMs() + (isConnected && waiting.sent ? GRACE_MS : 0)
+        && !(waiting.call instanceof ClientCall call && call.outlivesItsDeadline(waiting.sent)), waiting -> waiting.sent
+            ? new Unknown(waiting.call + " was not answered before its deadline; it may have run")
+            : unsentInTime(waiting));
+    firstDeadlineMs = pending.values().stream().mapToLong(waiting -> waiting.call.deadlineMs()).min()
+        .orElse(Call.NO_DEADLINE);
   }
 
   private Timeout unsentInTime(PendingCall waiting) {
