@@ -1,6 +1,5 @@
-"""The ways to start Holdfast on Windows. WineIT runs this; on Windows itself, install both wheels into a virtual
-environment, put a JDK on the PATH, and run there: python test_windows.py DIRECTORY_OF_THE_UNPACKED_ARCHIVE"""
-import ctypes
+"""The ways to start Holdfast on Windows. Install both wheels into a virtual environment,
+put a JDK on the PATH, and run there: python test_windows.py DIRECTORY_OF_THE_UNPACKED_ARCHIVE"""
 import json
 import os
 import shutil
@@ -191,5 +190,4 @@ class Starting(unittest.TestCase):
 
 if __name__ == "__main__":
     Starting.archive = Path(sys.argv.pop(1)).absolute()
-    ctypes.windll.user32.GetDesktopWindow()  # or Wine starts its desktop later, which then keeps a test's pipe open
     unittest.main(verbosity=2, warnings="ignore")
