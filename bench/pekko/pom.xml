@@ -33,7 +33,7 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence_2.13</artifactId>
-      <version>1.2.1</version>
+      <version>1.7.0</version>
     </dependency>
     <dependency>
       <groupId>org.iq80.leveldb</groupId>

@@ -58,7 +58,7 @@ class OldestVertxTest {
   /** The class path of this test, with the oldest vertx-core in place of its own. */
   private URL[] libraries() throws Exception {
     succeeded(CommandRun.program(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn", "-B", "-q",
-        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy", "-Dartifact=io.vertx:vertx-core:" + VERSION,
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy", "-Dartifact=io.vertx:vertx-core:" + VERSION,
         "-DoutputDirectory=" + directory)).ended(CommandRun.BUILD_S));
     List<URL> jars = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {

@@ -142,7 +142,7 @@ class SpringBootExampleIT {
   @Test
   void objectsSurviveARestartByDevtoolsAndNeedNoActuator() throws Exception {
     SpringShop.copy(EXAMPLE, directory, List.of(ACTUATOR + "spring-boot-devtools"));
-    SpringShop.build(directory, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath",
+    SpringShop.build(directory, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
         "-Dmdep.outputFile=libraries");
 
     try (SpringShop shop = start(directory, "-cp target/classes:$(cat libraries) shop.ShopApplication "

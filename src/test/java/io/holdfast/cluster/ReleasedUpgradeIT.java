@@ -319,7 +319,7 @@ class ReleasedUpgradeIT {
       Files.copy(files.getPath("META-INF/maven/io.holdfast/holdfast/pom.xml"), directory.resolve("pom.xml"));
     }
     CommandRun.program(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn", "-q", "-B",
-        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath", "-Dmdep.includeScope=runtime",
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath", "-Dmdep.includeScope=runtime",
         "-Dmdep.outputFile=libraries")).output(CommandRun.BUILD_S);
     return Files.readString(directory.resolve("libraries")).strip();
   }

@@ -34,7 +34,8 @@ class AsDataTest {
   void objectsOfTheStandardLibraryAreTakenAsWhatTheyHold() throws IOException {
     for (PythonScript.Interpreter python : PythonScript.assumeAll()) {
       List<String> lines = PythonScript.run(python, SCRIPT, "standard");
-      assertThat(lines).as("Python 3.%d", python.minor()).hasSizeGreaterThan(100);
+      // From 3.14 on, Python pickles nothing of itertools.
+      assertThat(lines).as("Python 3.%d", python.minor()).hasSizeGreaterThan(python.minor() < 14 ? 100 : 80);
       assertThat(differences(lines)).as("Python 3.%d", python.minor()).isEmpty();
     }
   }

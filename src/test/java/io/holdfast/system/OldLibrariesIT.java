@@ -45,7 +45,7 @@ class OldLibrariesIT {
     for (String artifact : List.of("com.fasterxml.jackson.core:jackson-core:2.15.4",
         "com.fasterxml.jackson.core:jackson-databind:2.15.4", "io.netty:netty-transport:4.1.110.Final")) {
       succeeded(CommandRun.program(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn", "-B", "-q",
-          "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy", "-Dartifact=" + artifact,
+          "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy", "-Dartifact=" + artifact,
           "-DoutputDirectory=" + directory.resolve(artifact.contains("netty") ? "netty" : "jackson")))
           .ended(CommandRun.BUILD_S));
     }
