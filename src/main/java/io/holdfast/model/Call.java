@@ -75,7 +75,7 @@ public abstract class Call {
   /** Takes over calls that their object could not finish, because another host has the object now. */
   public interface Rescue {
     /**
-     * Called in place of {@link #answered}, on any thread.
+     * Called in place of {@code answered}, on any thread.
      *
      * @param failure as it was given to {@link #fail}
      * @return whether it takes care of the call, so that the caller does not learn of the failure
