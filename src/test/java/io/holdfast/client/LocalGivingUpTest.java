@@ -22,16 +22,25 @@ import io.holdfast.types.SharedLock;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -115,20 +124,98 @@ class LocalGivingUpTest extends GivingUpContract {
     assertThat(chain.result()).isEqualTo("job");
   }
 
+  private static final Map<String, Executor> THREADS = Map.of("platform", task -> Thread.ofPlatform().start(task),
+      "virtual", Thread::startVirtualThread);
+
+  private interface AwaitCase {
+    void run(Function<Future<?>, Future<?>> chain, Executor thread, SharedQueue<String> jobs);
+  }
+
+  private Stream<DynamicTest> onEachChainAndThread(String name, AwaitCase test) {
+    return foreignChains().entrySet().stream().flatMap(chain -> THREADS.entrySet().stream().map(thread -> {
+      String label = name + "-" + chain.getKey() + "-" + thread.getKey();
+      return dynamicTest(label,
+          () -> test.run(chain.getValue(), thread.getValue(), objects.queue(label, String.class)));
+    }));
+  }
+
+  private static void giveUpAwait(Future<?> foreign, Executor thread) {
+    assertThat(CompletableFuture.supplyAsync(() -> catchThrowable(() -> foreign.await(1, MILLISECONDS)), thread).join())
+        .isInstanceOf(TimeoutException.class);
+  }
+
   @TestFactory
-  Stream<DynamicTest> aForeignFutureThatAThreadHasAwaitedGetsItsItemWithAWarningIfNobodyWaits() {
-    return foreignChains().keySet().stream().flatMap(chain -> Stream.of("await", "patient").map(way ->
-        dynamicTest(chain + ", " + way, () -> {
-          SharedQueue<String> jobs = objects.queue(chain + way, String.class);
-          Future<?> foreign = foreignChains().get(chain).apply(jobs.get());
-          catchThrowable(() -> foreign.await(25, MILLISECONDS));
-          boolean waits = way.equals("patient");
-          Thread waiter = new Thread(waits ? foreign::await : () -> { });
-          waiter.start();
-          until(() -> waiter.getState() == (waits ? Thread.State.WAITING : Thread.State.TERMINATED));
-          await(jobs.put("job").compose(done -> jobs.size()));
-          until(() -> "job".equals(foreign.result()) && warnings(chain + way + ".get").size() == (waits ? 0 : 1));
-        })));
+  Stream<DynamicTest> whatComesAfterTheAwaitOfAForeignFutureGoesBack() {
+    return onEachChainAndThread("left", (chain, thread, jobs) -> {
+      Future<?> foreign = chain.apply(jobs.get());
+      giveUpAwait(foreign, thread);
+      await(jobs.put("job"));
+      until(foreign::isComplete);
+      assertThat(foreign.cause()).isInstanceOf(Cancelled.class);
+      assertThat(await(jobs.get())).isEqualTo("job");
+    });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aThreadThatAwaitsAForeignFutureAgainGetsItsItem() {
+    return onEachChainAndThread("back", (chain, thread, jobs) -> {
+      Future<?> foreign = chain.apply(jobs.get());
+      giveUpAwait(foreign, thread);
+      CompletableFuture<Thread> waiter = new CompletableFuture<>();
+      CompletableFuture<Object> got = CompletableFuture.supplyAsync(() -> {
+        waiter.complete(Thread.currentThread());
+        return foreign.await();
+      }, thread);
+      until(() -> LockSupport.getBlocker(waiter.join()) instanceof AbstractQueuedSynchronizer);
+      await(jobs.put("job"));
+      assertThat(await(Future.fromCompletionStage(got))).isEqualTo("job");
+      assertThat(await(jobs.size())).isZero();
+    });
+  }
+
+  @Test
+  void aVerticleThatAwaitsAForeignFutureGetsItsItem() {
+    SharedQueue<String> jobs = objects.queue("of-verticle", String.class);
+    CompletableFuture<Thread> waiter = new CompletableFuture<>();
+    Promise<String> got = Promise.promise();
+    await(vertx.deployVerticle(context -> {
+      context.runOnContext(there -> {
+        waiter.complete(Thread.currentThread());
+        got.complete(vertx.timer(1).compose(fired -> jobs.get()).await());
+      });
+      return Future.succeededFuture();
+    }, new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD)));
+    until(() -> LockSupport.getBlocker(waiter.join()) instanceof AbstractQueuedSynchronizer);
+    await(jobs.put("job"));
+    assertThat(await(got.future())).isEqualTo("job");
+  }
+
+  @Test
+  void aCallThatBeginsAfterTheAwaitHasEndedTakesNothing() {
+    SharedQueue<String> jobs = objects.queue("begun-late", String.class);
+    await(jobs.put("job"));
+    Promise<Void> start = Promise.promise();
+    Future<String> chain = start.future().compose(now -> jobs.get());
+    giveUpAwait(chain, Runnable::run);
+    vertx.runOnContext(loop -> start.complete());
+    until(chain::isComplete);
+    assertThat(chain.cause()).isInstanceOf(Cancelled.class);
+    assertThat(await(jobs.get())).isEqualTo("job");
+  }
+
+  @Test
+  void theCallsOfOneAwaitKeepTheirOrder() throws TimeoutException {
+    SharedQueue<Integer> jobs = objects.queue("in-order", Integer.class);
+    List<Integer> numbers = IntStream.range(0, 500).boxed().toList();
+    List<Integer> seen = new CopyOnWriteArrayList<>();
+    Future<?> all = Future.all(numbers.stream().map(each -> jobs.get().map(seen::add)).toList());
+    Thread waiter = Thread.currentThread();
+    Thread.ofPlatform().start(() -> {
+      until(() -> LockSupport.getBlocker(waiter) instanceof AbstractQueuedSynchronizer);
+      numbers.forEach(jobs::put);
+    });
+    all.await(1, TimeUnit.MINUTES);
+    assertThat(seen).isEqualTo(numbers);
   }
 
   @Test

@@ -13,8 +13,7 @@ public final class LateResults {
 
   /** Why a result cannot go back, and what the program should do instead. */
   public enum Obstacle {
-    FOREIGN_FUTURE("An await with a time limit has ended on a Future that does not derive from the call, or another "
-        + "part of a Future.all came too late. Put the timeout on each call itself, or pass a Wait"),
+    OTHER_PART("Another part of its Future.all came too late. Put the timeout on each call itself, or pass a Wait"),
     SLOW_STEP("The result had already been passed to a step or its executor. Put orTimeout before that step"),
     NO_WAY_BACK("The object cannot take it back. Limit the wait with objects.within(proxy, duration)");
 

@@ -196,13 +196,22 @@ public final class TakingCall implements Closeable {
 
   /** The decision is made on the caller's context, where no timeout can come between it and the listeners. */
   private void bring(ClientCall answered) {
-    answered.confirm(() -> {
-      if (context == null || context.isRunningOnContext()) {
-        arrived(answered);
-      } else {
-        context.succeededFuture().onComplete(there -> arrived(answered));
-      }
-    });
+    answered.confirm(() -> onContext(() -> arrived(answered)));
+  }
+
+  private void onContext(Runnable task) {
+    if (context == null || context.isRunningOnContext()) {
+      task.run();
+    } else {
+      context.succeededFuture().onComplete(there -> task.run());
+    }
+  }
+
+  /** The program's callbacks must not run on a thread of Holdfast's own. */
+  private void onContextOrLoop(Runnable task) {
+    if (context != null || !calls.schedule(0, task)) {
+      onContext(task);
+    }
   }
 
   private void arrived(ClientCall answered) {
@@ -350,7 +359,10 @@ public final class TakingCall implements Closeable {
     boolean isWanted = isWanted();
     boolean isStale = phase == TakingPhase.ANSWERED && isAway && !calls.isSessionOf(call);
     if (phase == TakingPhase.ANSWERED && isWanted && !isStale) {
-      followForeignFutures(call, answer);
+      if (!followForeignFutures(call, answer)) {
+        interest.completing(false);
+        return NOTHING;
+      }
       isWanted = isWanted();
       if (isWanted) {
         phase = TakingPhase.OVER;
@@ -369,12 +381,18 @@ public final class TakingCall implements Closeable {
     return action;
   }
 
-  private void followForeignFutures(ClientCall answered, Value result) {
+  /** Returns false if the decision comes later. */
+  private boolean followForeignFutures(ClientCall answered, Value result) {
     if (takings == null || takings.areIn(answered, result)) {
-      fate = ForeignListeners.check(future, beganMs, calls.nowMs(),
-          () -> warn(answered, result, Obstacle.FOREIGN_FUTURE));
+      Fate found = ForeignListeners.check(future, beganMs, calls.nowMs(),
+          () -> warn(answered, result, Obstacle.OTHER_PART), this::onContextOrLoop, () -> onContext(this::advance));
+      if (found == Fate.UNDECIDED) {
+        return false;
+      }
+      fate = found;
       mayLinger &= fate == Fate.DELIVERED;
     }
+    return true;
   }
 
   private Runnable lookingUp() {

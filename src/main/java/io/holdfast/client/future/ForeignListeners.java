@@ -1,5 +1,6 @@
 package io.holdfast.client.future;
 
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.system.PerClass;
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
@@ -12,13 +13,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,7 +32,7 @@ public final class ForeignListeners {
   /** A busy program, whose calls do not wait, must not pay for its long chains. */
   private static final int MOST_STEPS_IF_BUSY = 16;
   private static final int MOST_STEPS = 256;
-  private static final long LEAST_WAIT_MS = 20; // a thread that awaits an older call is parked by now
+  private static final long LEAST_WAIT_MS = 20;
   private static final Field LISTENER = listenerField(); // null if Vert.x does not show it
   /** What a lambda of the Futures themselves has captured. The last field is where it passes the result. */
   private static final ClassValue<Field[]> CAPTURED = new PerClass<>(type -> {
@@ -54,19 +54,22 @@ public final class ForeignListeners {
     /** It goes back, and the call fails. */
     REFUSED,
     /** It goes back, and the call stays open: the chain retries after a failure, and would do so for ever. */
-    REFUSED_AGAIN
+    REFUSED_AGAIN,
+    /** It is not known yet whether a thread still awaits it. */
+    UNDECIDED
+  }
+
+  private record Await(Future<?> future, CountDownLatch latch) {
   }
 
   private final List<Future<?>> steps = new ArrayList<>(0);
   private final List<Future<?>> timedOut = new ArrayList<>(0);
-  private final boolean hasWaited;
+  private final List<Await> awaits = new ArrayList<>(0);
   private final Runnable warn;
   private int stepsLeft;
   private boolean isPart; // of a CompositeFuture
-  private Future<?> awaited;
 
   private ForeignListeners(boolean hasWaited, Runnable warn) {
-    this.hasWaited = hasWaited;
     this.warn = warn;
     stepsLeft = hasWaited ? MOST_STEPS : MOST_STEPS_IF_BUSY;
   }
@@ -76,13 +79,25 @@ public final class ForeignListeners {
    *
    * @param beganMs when the program made the call
    * @param warn runs if a result that is delivered turns out to have no receiver
+   * @param executor runs {@code checkAgain}, once for each time that this returns {@link Fate#UNDECIDED}
    */
-  public static Fate check(Future<?> call, long beganMs, long nowMs, Runnable warn) {
+  public static Fate check(Future<?> call, long beganMs, long nowMs, Runnable warn, Executor executor,
+      Runnable checkAgain) {
     ForeignListeners walk = new ForeignListeners(nowMs - beganMs >= LEAST_WAIT_MS, warn);
     boolean isReceived = LISTENER == null || walk.hasReceiver(call, false);
-    if (!isReceived && walk.awaited != null) {
-      walk.warnUnlessAThreadWakes();
-    } else if (!isReceived && !walk.timedOut.isEmpty()) {
+    for (int i = walk.awaits.size() - 1; i >= 0 && !isReceived; i--) { // in a loop, the latest one has the thread
+      Await await = walk.awaits.get(i);
+      LatchWaiters waiters = LatchWaiters.of(await.latch, i == walk.awaits.size() - 1, executor);
+      if (waiters.defers(checkAgain)) {
+        return Fate.UNDECIDED;
+      }
+      isReceived = waiters.exist();
+      walk.timedOut.add(await.future);
+      if (isReceived && walk.isPart) {
+        walk.warnIfOtherPartIsLate(await.future, Cancelled.class);
+      }
+    }
+    if (!isReceived && !walk.timedOut.isEmpty()) {
       Long firstMs = TIMED_OUT.putIfAbsent(walk.timedOut.get(0), nowMs);
       return firstMs != null && beganMs >= firstMs ? Fate.REFUSED_AGAIN : Fate.REFUSED;
     }
@@ -120,9 +135,9 @@ public final class ForeignListeners {
       return true;
     } else if (listener instanceof FutureImpl<?> next) {
       return passesOn(next, isForeign || !(next instanceof CallFuture));
-    } else if (listener instanceof CountDownLatch) {
-      awaited = source;
-      return !(isForeign && hasWaited);
+    } else if (listener instanceof CountDownLatch latch) {
+      awaits.add(new Await(source, latch));
+      return !isForeign;
     } else if (listener instanceof CompletableFuture<?> stage) {
       timedOut.add(source);
       return stage instanceof CallStage || !stage.isDone();
@@ -143,28 +158,16 @@ public final class ForeignListeners {
     } else if (next instanceof CallFuture<?> own && own.interest != null && own.interest.isFinishing()) {
       return true;
     }
-    if (isPart && next instanceof Promise) { // the other parts may come too late
-      next.onFailure(why -> {
-        if (why instanceof TimeoutException) {
-          warn.run();
-        }
-      });
+    if (isPart && next instanceof Promise) {
+      warnIfOtherPartIsLate(next, TimeoutException.class);
     }
     isPart |= next instanceof CompositeFuture;
     return next.getClass().getSimpleName().equals("Eventually") || hasReceiver(next, isForeign);
   }
 
-  /** An {@code await} leaves its latch behind, which does not tell whether a thread still waits at it. */
-  private void warnUnlessAThreadWakes() {
-    ThreadGroup all = Thread.currentThread().getThreadGroup();
-    while (all.getParent() != null) {
-      all = all.getParent();
-    }
-    Thread[] threads = new Thread[2 * all.activeCount()];
-    List<Object> latches = Arrays.stream(threads, 0, all.enumerate(threads)).map(LockSupport::getBlocker)
-        .filter(Objects::nonNull).filter(each -> each.getClass().getNestHost() == CountDownLatch.class).toList();
-    awaited.onSuccess(delivered -> {
-      if (latches.stream().noneMatch(each -> each.toString().contains("State = 0"))) {
+  private void warnIfOtherPartIsLate(Future<?> whole, Class<? extends Throwable> sign) {
+    whole.onFailure(why -> {
+      if (sign.isInstance(why)) {
         warn.run();
       }
     });
