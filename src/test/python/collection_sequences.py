@@ -12,6 +12,7 @@ import json
 import math
 import operator
 import random
+import re
 import sys
 from multiprocessing import managers
 
@@ -699,7 +700,17 @@ def encoded_state(state):
     return encoded(list(state) if isinstance(state, array.array) else state)
 
 
-def as_python_3_13(message):
+def as_python_3_13(error, op, args):
+    message = str(error)
+    if message == 'object is not iterable':  # a note has the rest
+        return 'c' + error.__notes__[0][1:]
+    if message.startswith('array item must be a unicode character, not '):
+        return 'array item must be unicode character'
+    if message == 'list.index(x): x not in list':
+        return '%r is not in list' % (args[0],)
+    if op != 'index':
+        message = message.replace('integers or have an __index__', 'integers or None or have an __index__')
+    message = re.sub(r"^cannot use '[\w.]+' as a (?:dict key|set element) \((.*)\)$", r'\1', message)
     if 'may only be called on unicode type arrays' in message and "'w'" not in message:
         return message + " ('u' or 'w')"
     return message.replace('can only assign an iterable', 'must assign iterable to extended slice')
@@ -714,7 +725,7 @@ def outcome(run, op, args):
         run.restore(before)
         if isinstance(e, KeyError):
             return {'error': 'KeyError', 'message': str(e), 'key': encoded(e.args[0])}
-        return {'error': type(e).__name__, 'message': as_python_3_13(str(e))}
+        return {'error': type(e).__name__, 'message': as_python_3_13(e, op, args)}
 
 
 def main(kind, seed, count):

@@ -73,8 +73,8 @@ class HostArtifactIT {
   void mavenBuildsDurableHost() throws Exception {
     Files.writeString(directory.resolve("pom.xml"), """
         <project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId><artifactId>shop</artifactId>
-        <version>1</version><properties><maven.compiler.source>17</maven.compiler.source>
-        <maven.compiler.target>17</maven.compiler.target></properties>%s</project>
+        <version>1</version><properties><maven.compiler.source>25</maven.compiler.source>
+        <maven.compiler.target>25</maven.compiler.target></properties>%s</project>
         """.formatted(documented("xml")));
     build("mvn -B -q compile dependency:copy-dependencies -DoutputDirectory=lib");
     requireDurableHost("target/classes");

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Thousands of random operations, run by CPython on its own objects and then, through the bridge, by a host: same
  * results, same errors with the same messages, same states. Needs a CPython: messages are those of CPython
- * 3.13, and what older ones say otherwise the script puts right.
+ * 3.13, and what others say otherwise the script puts right.
  */
 @ReleaseTest
 @Tag("lane:objects") @Tag("types")
