@@ -53,7 +53,7 @@ final class FreshJar {
   private static void build(Path root, Path jar) throws IOException, InterruptedException {
     if (Stream.of(System.getenv("PATH").replace("\"", "").split(";"))
         .noneMatch(place -> new File(place, "mvn.cmd").exists() || new File(place, "mvn.exe").exists())) {
-      fail("Maven is missing: install Maven 3.6 or later and put mvn on the PATH; it is needed to build " + jar);
+      fail("Maven is missing: install Maven 3.10 or later and put mvn on the PATH; it is needed to build " + jar);
     }
     System.err.println("holdfast: building " + jar + " (only needed once, and after the sources change)");
     Path log = jar.resolveSibling("holdfast-build.log");

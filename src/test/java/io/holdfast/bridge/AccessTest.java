@@ -165,7 +165,8 @@ class AccessTest extends BridgeUsers {
     JsonObject look = callOf("seen/batch", "get");
     assertThat(call(ana, "", "batch", List.of(callOf("both", "add"), look, callOf("jobs/batch", "put", "x"))))
         .isEqualTo(new JsonArray().add(1).add(0).addNull());
-    for (JsonObject other : List.of(callOf("seen/batch", "add"), callOf("jobs/batch", "get"), callOf("hidden", "get"))) {
+    for (JsonObject other : List.of(callOf("seen/batch", "add"), callOf("jobs/batch", "get"),
+        callOf("hidden", "get"))) {
       assertThat(failure(ana, "", "batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
       assertThat(failure(ana, "both", "$batch", List.of(callOf("both", "add"), other))).startsWith("Denied:");
     }

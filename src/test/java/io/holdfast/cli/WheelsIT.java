@@ -96,7 +96,7 @@ class WheelsIT {
     Ended refused = run(directory, tools.toString(), command);
     assumeTrue(refused.err().stream().noneMatch(line -> line.contains("No matching distribution found for hatchling")),
         "no package index can be reached, so the wheels are not tested");
-    assertThat(refused.toString()).contains("holdfast: Maven is missing: install Maven 3.6 or later")
+    assertThat(refused.toString()).contains("holdfast: Maven is missing: install Maven 3.10 or later")
         .doesNotContain("Traceback");
     Path maven = Files.writeString(tools.resolve("mvn"), """
         #!/bin/sh

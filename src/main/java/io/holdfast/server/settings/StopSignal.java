@@ -66,7 +66,7 @@ final class StopSignal implements Signals {
         handle.invoke(null, named.newInstance(name), handler);
       }
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this Java has no sun.misc.Signal; use an OpenJDK of 17 or later", e);
+      throw new IllegalStateException("this Java has no sun.misc.Signal; use an OpenJDK of 25 or later", e);
     }
   }
 }
