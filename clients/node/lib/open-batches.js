@@ -5,13 +5,25 @@ const LONGEST_CLOSE_MS = 2_000;
 
 /** A client's unanswered batches over several objects. */
 class OpenBatches {
-  #latest = new Map(); // by the name of an object, or by its target: resolves when its latest batch is answered
+  #latest = new Map(); // by the name of an object, or by its target: its latest batch
 
   /**
+   * Puts a call of that object in line. It has a promise of its own, because a race would cost it its place.
+   *
    * @param {any} target
-   * @returns {Promise<unknown> | undefined} what a call of that object has to wait for
+   * @returns {PromiseWithResolvers<void> | undefined} what the call has to wait for, and rejects to give up
    */
-  before(target) {
+  turnAt(target) {
+    const batch = this.#before(target);
+    if (!batch) return undefined;
+    const turn = Promise.withResolvers();
+    if (batch.turns) batch.turns.push(turn);
+    else turn.resolve();
+    return turn;
+  }
+
+  /** @param {any} target */
+  #before(target) {
     if (this.#latest.size === 0) return undefined;
     return this.#latest.get(target.name) ?? this.#latest.get(target);
   }
@@ -25,12 +37,16 @@ class OpenBatches {
    * @returns {Promise<T>}
    */
   run(targets, send) {
-    const earlier = targets.map((target) => this.before(target)).filter(Boolean);
+    const earlier = targets.map((target) => this.#before(target)?.ended).filter(Boolean);
     const answer = earlier.length === 0 ? send() : Promise.all(earlier).then(send);
-    const ended = answer.then(() => {}, () => {});
+    const end = () => {
+      batch.turns.forEach((turn) => turn.resolve());
+      batch.turns = undefined;
+    };
+    const batch = { turns: [], ended: answer.then(end, end) };
     const keys = targets.filter(({ name }) => name !== '').flatMap((target) => [target, target.name ?? target]);
-    keys.forEach((key) => this.#latest.set(key, ended));
-    ended.then(() => keys.forEach((key) => this.#latest.get(key) === ended && this.#latest.delete(key)));
+    keys.forEach((key) => this.#latest.set(key, batch));
+    batch.ended.then(() => keys.forEach((key) => this.#latest.get(key) === batch && this.#latest.delete(key)));
     return answer;
   }
 
@@ -44,7 +60,7 @@ class OpenBatches {
     if (this.#latest.size === 0) return close();
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, LONGEST_CLOSE_MS);
-      Promise.all(this.#latest.values()).then(() => {
+      Promise.all(this.#latest.values().map(({ ended }) => ended)).then(() => {
         clearTimeout(timer);
         setImmediate(resolve);
       });

@@ -8,6 +8,7 @@ const { Reference, encode, hasCode } = require('./values.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
 const DEFAULT_TIMEOUT_MS = 30_000;
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const MOST_FACTS = 1_024;
 const WATCH_MS = 20_000;
 
@@ -227,9 +228,18 @@ class Caller {
     const waits = operation.waits(given);
     const trace = this.#session.traceFields();
     const holder = this.#holders?.of(operation);
-    const batch = this.#session.batches.before(target);
-    if (batch) {
-      await batch;
+    const turn = this.#session.batches.turnAt(target);
+    if (turn) {
+      const late = () => turn.reject(new errors.Timeout(`the deadline of ${operation.name} passed before it could be `
+        + 'sent: the host has not answered an earlier batch'));
+      const timer = timeout <= LONGEST_TIMER_MS && !operation.releases ? setTimeout(late, timeout) : undefined;
+      const unwatch = signal && onAbort(signal, () => turn.reject(signal.reason));
+      try {
+        await turn.promise;
+      } finally {
+        clearTimeout(timer);
+        unwatch?.();
+      }
       signal?.throwIfAborted();
     }
     let call;
@@ -246,7 +256,7 @@ class Caller {
           guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases, overload: operation.overload,
         };
-        if ((gone || batch) && timeout !== undefined) {
+        if ((gone || turn) && timeout !== undefined) {
           call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
         }
         try {

@@ -75,6 +75,21 @@ test('no call and no batch overtakes a batch', async () => {
   assert.deepEqual(seen, [0, 1, 1, 1, 2]);
 });
 
+for (const [end, terms, error] of [['deadline', () => ({ timeout: 1 }), errors.Timeout],
+  ['signal', () => ({ signal: AbortSignal.timeout(1) }), { name: 'TimeoutError' }]]) {
+  test(`a call behind a batch ends with its ${end}, and is never sent`, { timeout: 20_000 }, async (t) => {
+    const answer = Promise.withResolvers();
+    t.after(() => answer.resolve([1]));
+    answers.batch = () => answer.promise;
+    const counter = holdfast.counter('late');
+    const batch = holdfast.batch((of) => [of(counter).add()]);
+    await assert.rejects(counter.with(terms()).add(), error);
+    answer.resolve([1]);
+    await Promise.all([batch, counter.get()]);
+    assert.deepEqual(calls.map(({ op }) => op).filter((op) => op !== 'create'), ['batch', 'get']);
+  });
+}
+
 for (const [type, read] of [['list', 'copy'], ['list', 'reversed'], ['array', 'tolist']]) {
   test(`${read} in pages fails if the ${type} changes`, async () => {
     let facts = 7;
