@@ -259,4 +259,19 @@ class QueueDeadLetterTest extends WithQueue {
     kit = kit.restarted();
     assertThat(call("dead_letter_count")).isEqualTo(Value.of(1_001));
   }
+
+  /** An object remembers 16 changes of its options. A full list may have lost the one that shows the choice. */
+  @Test
+  void aChosenLimitStaysWhenItsChangeIsNoLongerRemembered() {
+    kit = ObjectKit.of(QueueObject.class, "max_deliveries", 1, "max_dead_letters", 1_000);
+    call("change_options", DictValue.of("max_dead_letters", 5));
+    for (int change = 0; change < 16; change++) {
+      call("change_options", DictValue.of("max_dead_letters", 1_000, "maxsize", 2_000 + change));
+    }
+    kit = kit.restarted();
+    call("put_many", Collections.nCopies(1_001, "job"));
+    kit.call("s", "h", "lease_many", 1_001, 10).result();
+    kit.passTime(10);
+    assertThat(call("dead_letter_count")).isEqualTo(Value.of(1_000));
+  }
 }
