@@ -290,4 +290,16 @@ class ObjectsAddressTest {
     request(address, "jobs", op("put", new JsonArray().add("job")));
     assertThat(request(address, "jobs", op("get_nowait", null))).isEqualTo("job");
   }
+
+  @Test
+  void aWaitTakesNothingOnceItsSenderIsUndeployed() {
+    await(Host.of(vertx).orElseThrow().create("queue", "jobs", DictValue.of()));
+    String sender = await(vertx.deployVerticle(context -> {
+      vertx.eventBus().request("holdfast.object.jobs", op("get", null));
+      return vertx.eventBus().request("holdfast.object.jobs", op("size", null));
+    }));
+    await(vertx.undeploy(sender));
+    request("holdfast.objects", "jobs", op("put", new JsonArray().add("job")));
+    assertThat(request("holdfast.objects", "jobs", op("get_nowait", null))).isEqualTo("job");
+  }
 }
