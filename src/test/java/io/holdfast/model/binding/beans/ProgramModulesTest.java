@@ -17,16 +17,21 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorKit;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.JacksonModules;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -143,6 +148,29 @@ class ProgramModulesTest {
       assertThat(priced.prices()).singleElement().hasToString(PRICE.toString());
       assertThat(priced.coupon().getUntil()).isEqualTo(DAY);
     });
+  }
+
+  public interface Quotes {
+    Future<Void> quoteTo(Consumer<Cash> listener);
+  }
+
+  public static class Ticker {
+    public void quoteTo(Consumer<Cash> listener) {
+      listener.accept(PRICE);
+    }
+  }
+
+  @Test
+  void theyApplyToEvents() {
+    Vertx vertx = Vertx.vertx();
+    try {
+      await(vertx.deployVerticle(SharedVerticle.ofPlain("ticker", new Ticker())));
+      Promise<Cash> heard = Promise.promise();
+      await(await(SharedObjects.connect(vertx)).existing(Quotes.class, "ticker").quoteTo(heard::complete));
+      assertThat(await(heard.future())).isNotSameAs(PRICE).hasToString(PRICE.toString());
+    } finally {
+      await(vertx.close());
+    }
   }
 
   @Test
