@@ -111,6 +111,13 @@ class RequestsTest(KitCase):
         self.assert_notes("2", "done")
         self.assertEqual({"buy", "run", "twice"}, set(turns.described(Heir)["methods"]))
 
+    def test_a_method_that_clients_can_call_is_no_continuation(self) -> None:
+        for slip in (lambda a: a.request(Buyer, 2, then=a.twice).twice(1),
+                     lambda a: a.request(Buyer, 2, or_else=a.run).twice(1),
+                     lambda a: a.task(charge, then=a.run)("1", price=Decimal(2))):
+            self.assertRaisesRegex(TypeError, "clients can call Buyer.* @holdfast.internal", self.do, slip)
+        self.assertEqual([], self.kit.sent)
+
     def test_a_decorator_without_wraps_leaves_a_method_internal(self) -> None:
         def logged(method: Any) -> Any:
             return lambda *args: method(*args)

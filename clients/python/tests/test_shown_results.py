@@ -143,6 +143,16 @@ class ShownTest(HttpCase):
             self.m.actor(Profile, 1).demand()
         self.assertEqual(250, own.exception.cents)
 
+    def test_nor_does_a_client_in_another_language_that_has_the_shared_key(self) -> None:
+        self.stack.enter_context(self.worker())
+        auth = holdfast.protocol._auth
+        with mock.patch.object(holdfast.protocol, "_auth", lambda number, body: auth(number, {
+                name: part for name, part in body.items() if name != "pickles"})), \
+                holdfast.Manager(self.at["bridge"], self.key.encode()) as m:
+            for name in CASES:
+                with self.subTest(name):
+                    self.assertNotIn(SECRET.encode(), pickle.dumps(getattr(m.actor("profile", 1), "get_" + name)()))
+
     def test_states_entries_errors_and_the_document_agree(self) -> None:
         self.stack.enter_context(self.worker())
         self.ask("actors/profile/1/keep", "")
