@@ -130,7 +130,7 @@ class SpringBootExampleIT {
   @ParameterizedTest
   @CsvSource({"3.5.16, set netty.version=4.2.", "3.1.12, set jackson-bom.version=2.21.8 and netty.version=4.2."})
   void librariesThatAreTooOldGiveOneMessageWithThePropertiesToSet(String boot, String advice) throws Exception {
-    build(List.of("-<version>4.2.0<\n+<version>" + boot + "<"));
+    build(List.of("-<version>4.2.1<\n+<version>" + boot + "<"));
 
     Ended failed = start(directory, JAR).run().ended();
 

@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,16 +39,21 @@ record SpringShop(CommandRun run, String address) implements AutoCloseable {
    * @param changes each has lines that begin with - and +, as in a diff
    */
   static void copy(Path project, Path directory, List<String> changes) throws IOException {
+    List<String> unused = new ArrayList<>(changes);
     for (Path file : Stream.concat(Stream.of(EXAMPLE.resolve("pom.xml")), Directories.walk(project.resolve("src")))
         .filter(Files::isRegularFile).toList()) {
       String text = Files.readString(file);
       for (String change : changes) {
+        if (text.contains(side(change, "-"))) {
+          unused.remove(change);
+        }
         text = text.replace(side(change, "-"), side(change, "+"));
       }
       Path copy = directory.resolve(file.endsWith("pom.xml") ? file.getFileName() : project.relativize(file));
       Files.createDirectories(copy.getParent());
       Files.writeString(copy, text);
     }
+    assertThat(unused).as("changes that fit no file").isEmpty();
   }
 
   private static String side(String change, String sign) {
