@@ -4,6 +4,8 @@ import io.holdfast.actor.preflight.FieldDiff.FieldChange;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ForeignValue;
+import io.holdfast.value.PythonInstance;
 import io.holdfast.value.Value;
 import java.util.Collection;
 import java.util.Optional;
@@ -42,6 +44,9 @@ final class Amounts {
       return ValueParts.itemsOf(value).stream().flatMap(each -> in(each, item));
     }
     Object scalar = value == null ? null : ValueParts.scalar(value);
+    if (scalar instanceof ForeignValue foreign && PythonInstance.of(foreign) instanceof PythonInstance instance) {
+      return in(instance.built(), inside(place, value, Value.of(0))); // such as a dataclass among the arguments
+    }
     if (scalar instanceof String text && (place == null || place.type().kind() == ScalarKind.DECIMAL)
         && DECIMAL.matcher(text).matches()) {
       scalar = Double.valueOf(text);
