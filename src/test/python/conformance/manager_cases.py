@@ -4,6 +4,8 @@ Python's classes are built here as its own test_multiprocessing_*.py build them.
 bound methods of theirs are sent to child processes by name; some installations leave out the modules that are it.
 """
 import gc
+import glob
+import importlib
 import multiprocessing
 import os
 import queue
@@ -13,7 +15,12 @@ import time
 import unittest
 from multiprocessing import managers
 
-import test._test_multiprocessing as theirs
+import test
+
+# Some builds of Python have only test.support. They run the tests of the latest version that pyenv has in full.
+test.__path__ += sorted(glob.glob(os.path.expanduser("~/.pyenv/versions/*/lib/python3.1?/test")), reverse=True,
+                        key=lambda folder: folder.split(os.sep)[-2])
+theirs = importlib.import_module("test._test_multiprocessing")
 
 PLAIN_CASES = ("TestSyncManagerTypes", "TestManagerExceptions", "TestInitializers")
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConformanceIT {
   private static final String RUNNER = Path.of("src/test/python/conformance/run.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 400;
-  private static final int OLDEST_OF_CLIENT = 9;
+  private static final int OLDEST_OF_CLIENT = 15;
   private static final List<String> START_METHODS = List.of("fork", "spawn");
 
   @TempDir

@@ -62,11 +62,10 @@ final class Pythons {
     return all;
   }
 
-  /** Null when it is no Python 3, or one without the tests of its own library. */
+  /** Null when it is no Python 3. */
   private static Integer minor(String executable) throws Exception {
     String said = CommandRun.program(Path.of("."), Map.of(), List.of(executable, "-c",
-        "import sys, importlib.util as u; "
-        + "print(sys.version_info[1] if u.find_spec('test._test_multiprocessing') else -1)")).ended().text();
+        "import sys; print(sys.version_info[1] if sys.version_info[0] == 3 else -1)")).ended().text();
     return said.matches("\\d+") ? Integer.valueOf(said) : null;
   }
 }
