@@ -210,7 +210,8 @@ class EndTest(unittest.TestCase):
             program.wait(LATEST_S)
             yield program
             until(lambda: not runs(jvm), "the JVM has ended")
-            self.assertEqual([], os.listdir(directory))
+            # Any killed program that has started a process leaves the socket of Python's fork server.
+            self.assertEqual([], [each for each in os.listdir(directory) if not each.startswith("pymp-")])
 
     def test_only_a_child_that_has_inherited_a_running_host_keeps_it(self) -> None:
         """One child was forked without a host, and the hosts of another have ended. A daemon has not connected yet."""
