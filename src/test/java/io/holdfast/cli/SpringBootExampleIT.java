@@ -128,9 +128,10 @@ class SpringBootExampleIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"3.5.16, set netty.version=4.2.", "3.1.12, set jackson-bom.version=2.21.8 and netty.version=4.2."})
-  void librariesThatAreTooOldGiveOneMessageWithThePropertiesToSet(String boot, String advice) throws Exception {
-    build(List.of("-<version>4.2.1<\n+<version>" + boot + "<"));
+  @CsvSource({"'', set netty.version=4.2.",
+      "<jackson-bom.version>2.15.4</jackson-bom.version>, set jackson-bom.version=2.21.8 and netty.version=4.2."})
+  void librariesThatAreTooOldGiveOneMessageWithThePropertiesToSet(String property, String advice) throws Exception {
+    build(List.of("-<version>4.2.1<\n+<version>3.5.16<", "-<properties>\n+<properties>" + property));
 
     Ended failed = start(directory, JAR).run().ended();
 
