@@ -9,6 +9,7 @@ import os
 import pathlib
 import pickle
 import tempfile
+import time
 import unittest
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import managers, util
@@ -21,7 +22,7 @@ from holdfast import aio
 from .drop_in import Boss, Clerk, NoBudget, beside, call, office, throw
 from .equals import Color, Job, Level, Single, Suit, Tag, Version, Word, noon
 from .host import starts_hosts
-from .programs import said_by
+from .programs import LATEST_S, said_by
 from .test_released_managers import Invalid, Narrow, Tally
 from .waiting import Inbox
 
@@ -195,20 +196,24 @@ class DifferencesTest(unittest.TestCase):
             """), r"(?s)^(?!.*it runs).*RuntimeError: .*if __name__ == '__main__'")
 
     def test_calls_fail_at_once_when_the_private_host_is_gone(self) -> None:
+        """The host runs in the JVM of the tests, so it still answers for a moment after its process has ended."""
         def end(m: Any) -> None:
             m._host._jvm.stop_host(pathlib.Path(m._host.directory))  # for the manager, that is a crash
-            m._host._jvm._await_end(pathlib.Path(m._host.directory))
 
         async def with_asyncio() -> None:
             async with aio.Manager(lease=1) as m:
                 items = await m.list()
                 end(m)
                 with self.assertRaisesRegex(holdfast.Outage, "has ended.* Make a new manager"):
-                    await items.length()
+                    while time.monotonic() < deadline:
+                        await items.length()
+        deadline = time.monotonic() + LATEST_S
         with holdfast.Manager() as m:
             items = m.list()
             end(m)
-            self.assertRaisesRegex(holdfast.Outage, "has ended.* Make a new manager", len, items)
+            with self.assertRaisesRegex(holdfast.Outage, "has ended.* Make a new manager"):
+                while time.monotonic() < deadline:
+                    len(items)
         asyncio.run(with_asyncio())
 
     def test_a_loop_over_a_dict_that_changes_goes_on_with_a_warning(self) -> None:
