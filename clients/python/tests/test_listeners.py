@@ -149,7 +149,7 @@ class ThreadsTest(unittest.IsolatedAsyncioTestCase):
         await self.connect(lease=0)
         talk = await done(self.foyer.open("tea"))
         await done(talk.join(self.heard.put))
-        self.stagehand.cut()
+        self.stagehand.cut_until_noticed()
         self.assertEqual((self.heard.put, self.name, "ended"), (await self.next())[:3])
         await done(talk.join(self.heard.put))
         await done(talk.say("again", 1))

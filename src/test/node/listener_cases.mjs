@@ -141,7 +141,7 @@ withFoyer('a listener survives a reconnect', async ({ other, stagehand, foyer, h
 withFoyer('a listener ends with its session, and can return', async ({ stagehand, name, foyer, hear, next }) => {
   const talk = await foyer.open('tea');
   await talk.join(hear);
-  await stagehand.cut();
+  await stagehand.cut_until_noticed();
   const { listener, object, kind } = await next();
   assert.deepEqual([listener, object, kind], [hear, name, 'ended']);
   await talk.join(hear);

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /**
  * A bad network between a client and a bridge: cuts connections, swallows or holds back what the host says, refuses new
@@ -81,6 +82,7 @@ public final class CuttingProxy {
       });
       client.closeHandler(gone -> host.close());
       host.closeHandler(gone -> {
+        hosts.remove(host);
         if (!silenced.contains(client)) {
           client.close();
         }
@@ -94,6 +96,25 @@ public final class CuttingProxy {
     List<NetSocket> now = List.copyOf(sockets);
     now.forEach(sockets::remove);
     now.forEach(NetSocket::close);
+  }
+
+  /**
+   * The same, but no client returns before the host has noticed. Otherwise it could resume even a session without a
+   * lease.
+   *
+   * @param connections how many the host has
+   */
+  public Future<Void> cutUntilNoticed(LongSupplier connections) {
+    refusing = true;
+    long others = connections.getAsLong() - hosts.size();
+    cut();
+    return Future.future(noticed -> vertx.setPeriodic(1, timer -> {
+      if (connections.getAsLong() <= others) {
+        vertx.cancelTimer(timer);
+        refusing = false;
+        noticed.complete();
+      }
+    }));
   }
 
   /**

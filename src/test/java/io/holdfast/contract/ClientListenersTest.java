@@ -109,6 +109,10 @@ class ClientListenersTest extends ContractHost {
     public void cut() {
       network.cut();
     }
+
+    public Future<Void> cutUntilNoticed() {
+      return network.cutUntilNoticed(bridge()::connections);
+    }
   }
 
   @BeforeAll

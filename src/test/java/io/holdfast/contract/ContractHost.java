@@ -74,6 +74,10 @@ abstract class ContractHost extends HostPerClass {
     return bridge.port();
   }
 
+  Bridge bridge() {
+    return bridge;
+  }
+
   /** A new client, with a session of its own, closed when the test is over. */
   SharedObjects connect(Entrance entrance) {
     SharedObjects client = SharedObjects.over(vertx(), path(entrance));
