@@ -54,13 +54,6 @@ public final class UsedMembers {
   private UsedMembers() {
   }
 
-  /** Returns the name and the descriptor, joined, of each own or inherited member that the class uses. */
-  public static Set<String> of(Class<?> type) {
-    String own = type.getName().replace('.', '/') + ".";
-    return ofAllClasses(type).stream().filter(member -> member.startsWith(own))
-        .map(member -> member.substring(own.length())).collect(Collectors.toSet());
-  }
-
   /** Returns texts such as {@code java/lang/String.charAt(I)C}; none for a class without a readable file. */
   public static Set<String> ofAllClasses(Class<?> type) {
     return fileOf(type).stream().flatMap(file -> constants(file, MemberRefEntry.class)).map(UsedMembers::textOf)
