@@ -44,6 +44,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -203,7 +204,7 @@ class LocalGivingUpTest extends GivingUpContract {
     assertThat(await(jobs.get())).isEqualTo("job");
   }
 
-  @Test
+  @RepeatedTest(20)
   void theCallsOfOneAwaitKeepTheirOrder() throws TimeoutException {
     SharedQueue<Integer> jobs = objects.queue("in-order", Integer.class);
     List<Integer> numbers = IntStream.range(0, 500).boxed().toList();

@@ -93,7 +93,7 @@ public final class ForeignListeners {
       }
       isReceived = waiters.exist();
       walk.timedOut.add(await.future);
-      if (isReceived && walk.isPart) {
+      if (isReceived && walk.isPart && waiters.isFirstPart()) { // a listener for each would use up the walk's steps
         walk.warnIfOtherPartIsLate(await.future, Cancelled.class);
       }
     }

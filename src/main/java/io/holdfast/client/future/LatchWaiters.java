@@ -27,6 +27,7 @@ final class LatchWaiters {
   // guarded by this
   private Queue<Runnable> deferred = new ArrayDeque<>(); // null when all have run
   private Thread resumer;
+  private boolean hasHadPart;
 
   private LatchWaiters() {
   }
@@ -77,6 +78,13 @@ final class LatchWaiters {
   /** Returns false if {@link #exist} knows the answer. Otherwise the task runs when it does, after the earlier ones. */
   synchronized boolean defers(Runnable task) {
     return deferred != null && resumer != Thread.currentThread() && deferred.add(task);
+  }
+
+  /** Returns true only once, although all parts of a {@code Future.all} come to the same latch. */
+  synchronized boolean isFirstPart() {
+    boolean isFirst = !hasHadPart;
+    hasHadPart = true;
+    return isFirst;
   }
 
   boolean exist() {
