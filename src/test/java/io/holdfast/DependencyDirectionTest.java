@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.actor.Self;
 import io.holdfast.actor.host.ActorExtension;
+import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.objects.Extension;
 import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.kit.Directories;
@@ -99,12 +101,13 @@ class DependencyDirectionTest {
             "archive", "undo")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .ignoreDependency(Extension.class, ActorExtension.class)
+        .ignoreDependency(SharedVerticle.class, Self.class) // only in the signature of perKey
         .check(CLASSES);
   }
 
   /** The compiler copies constants, so the classes alone would not show every use. */
   @Test
-  void oneFileOfTheCoreNamesActors() throws IOException {
+  void twoFilesOfTheCoreNameActors() throws IOException {
     List<String> naming = new ArrayList<>();
     for (String name : List.of("host", "object", "types", "journal", "client", "bridge", "python")) {
       for (Path file : Directories.walk(Path.of("src/main/java/io/holdfast", name)).toList()) {
@@ -113,7 +116,7 @@ class DependencyDirectionTest {
         }
       }
     }
-    assertThat(naming).containsExactly("host: Extension.java");
+    assertThat(naming).containsExactlyInAnyOrder("host: Extension.java", "host: SharedVerticle.java");
   }
 
   @Test

@@ -16,28 +16,19 @@ import io.holdfast.actor.MethodRef.Request5;
 import io.holdfast.actor.MethodRef.Request6;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
-import io.holdfast.actor.code.EntryForm;
-import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.scope.ActorScope;
-import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.actor.scope.OperationScope;
-import io.holdfast.actor.scope.TypedCall;
-import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
-import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.call.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,7 +70,7 @@ import java.util.function.Function;
  * @param <S> the state: a record whose components are of types in {@code docs/java-values.md}, at most 1 MiB as JSON.
  *     For more, declare {@link Entries}
  */
-public abstract class Actor<S extends Record> implements Cloneable {
+public abstract class Actor<S extends Record> extends EntryOwner implements Cloneable {
   /**
    * The Vert.x instance of the host, as in a verticle; the constructor may use it. For blocking code, return the {@code
    * Future} of {@code vertx.executeBlocking(code, false)}. {@link ActorKit} says what it is in a test.
@@ -87,7 +78,6 @@ public abstract class Actor<S extends Record> implements Cloneable {
   protected Vertx vertx = ActorAccess.FOR_CONSTRUCTOR.get(); // a field: a subclass may hide it, whatever it declares
   // Add no protected or public member: in a nested subclass, it would hide the members of the classes around it.
   private ActorScope object; // null until the host has made the instance
-  private Map<String, EntryForm> entryForms = Map.of();
 
   /** For subclasses. Of the other methods of this class, a constructor can use only {@link #entries}. */
   protected Actor() {
@@ -159,13 +149,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param values a class without type parameters; put a list into a record
    */
   protected final <K, V> Entries<K, V> entries(String name, Class<K> keys, Class<V> values, Void... none) {
-    requireConstructing("entries()");
-    entryForms = entryForms.isEmpty() ? new HashMap<>() : entryForms;
-    if (entryForms.putIfAbsent(name, EntryForm.of(name, keys, values)) != null) {
-      throw new IllegalArgumentException(getClass().getName() + " declares the entries '" + name + "' twice; give each "
-          + "its own name");
-    }
-    return new Entries<>(this, name);
+    return declareEntries(name, keys, values, getClass());
   }
 
   // ---------------------------------------------------------------- other objects
@@ -175,7 +159,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * earlier messages of this actor to that one. Nobody gets the result. If the target fails, {@link #refused} is
    * called.
    *
-   * @param type the interface of the target
+   * @param type the interface of the target, or its class if {@code perKey} has deployed that
    * @param operation such as {@code Stock::reserve}; its arguments follow
    */
   protected final <T> void send(Class<T> type, String key, Call0<? super T> operation) {
@@ -219,7 +203,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Call0)} does. */
   protected final void send(ObjectCall message) {
-    effects().send(ParameterNames.attach(message, List.of()), false);
+    scope().send(message);
   }
 
   /**
@@ -232,43 +216,43 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Request0<? super T, R> operation,
       Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation));
+    return PlannedRequest.of(this::scope, type, key, operation);
   }
 
   /** The same with one argument. */
   protected final <T, A, R> PlannedRequest<R> request(Class<T> type, String key, Request1<? super T, A, R> operation,
       A a, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a));
+    return PlannedRequest.of(this::scope, type, key, operation, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B, R> PlannedRequest<R> request(Class<T> type, String key,
       Request2<? super T, A, B, R> operation, A a, B b, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b));
+    return PlannedRequest.of(this::scope, type, key, operation, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C, R> PlannedRequest<R> request(Class<T> type, String key,
       Request3<? super T, A, B, C, R> operation, A a, B b, C c, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c));
+    return PlannedRequest.of(this::scope, type, key, operation, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D, R> PlannedRequest<R> request(Class<T> type, String key,
       Request4<? super T, A, B, C, D, R> operation, A a, B b, C c, D d, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d));
+    return PlannedRequest.of(this::scope, type, key, operation, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E, R> PlannedRequest<R> request(Class<T> type, String key,
       Request5<? super T, A, B, C, D, E, R> operation, A a, B b, C c, D d, E e, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d, e));
+    return PlannedRequest.of(this::scope, type, key, operation, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F, R> PlannedRequest<R> request(Class<T> type, String key,
       Request6<? super T, A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f, Void... none) {
-    return planRequest(type, key, MethodRefs.call(TypedProxies.model(type), operation, a, b, c, d, e, f));
+    return PlannedRequest.of(this::scope, type, key, operation, a, b, c, d, e, f);
   }
 
   /**
@@ -277,7 +261,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param result its class; {@code Value} takes any
    */
   protected final <R> PlannedRequest<R> request(ObjectCall call, Class<R> result, Void... none) {
-    return planned(effects().send(ParameterNames.attach(call, List.of()), false), result);
+    return new PlannedRequest<>(scope().send(call), result, this::scope);
   }
 
   /**
@@ -288,45 +272,45 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * task(Payments.class, Payments::charge, key(), price).attempts(5).then(Order::charged).orElse(Order::cancel);
    * }</pre>
    *
-   * @param type an interface whose implementation is deployed with {@link Actors#withTasks}
+   * @param type an interface or a class whose implementation is deployed with {@link Actors#withTasks}
    * @param method may declare checked exceptions; its arguments follow
    */
   protected final <T> PlannedTask task(Class<T> type, Call0<? super T> method, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method));
+    return PlannedTask.of(this::scope, type, method);
   }
 
   /** The same with one argument. */
   protected final <T, A> PlannedTask task(Class<T> type, Call1<? super T, A> method, A a, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a));
+    return PlannedTask.of(this::scope, type, method, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> PlannedTask task(Class<T> type, Call2<? super T, A, B> method, A a, B b, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b));
+    return PlannedTask.of(this::scope, type, method, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> PlannedTask task(Class<T> type, Call3<? super T, A, B, C> method, A a, B b, C c,
       Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c));
+    return PlannedTask.of(this::scope, type, method, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> PlannedTask task(Class<T> type, Call4<? super T, A, B, C, D> method, A a, B b, C c,
       D d, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d));
+    return PlannedTask.of(this::scope, type, method, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> PlannedTask task(Class<T> type, Call5<? super T, A, B, C, D, E> method, A a, B b,
       C c, D d, E e, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d, e));
+    return PlannedTask.of(this::scope, type, method, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> PlannedTask task(Class<T> type, Call6<? super T, A, B, C, D, E, F> method, A a,
       B b, C c, D d, E e, F f, Void... none) {
-    return planTask(MethodRefs.call(MethodRefs.modelOfTasks(type), method, a, b, c, d, e, f));
+    return PlannedTask.of(this::scope, type, method, a, b, c, d, e, f);
   }
 
   /**
@@ -337,21 +321,6 @@ public abstract class Actor<S extends Record> implements Cloneable {
     effects().cancelTask(name);
   }
 
-  private <R> PlannedRequest<R> planRequest(Class<?> type, String key, TypedCall made) {
-    OperationScope now = scope();
-    return planned(now.effects.send(made.to(now.nameOf(type, key)), true), made.result());
-  }
-
-  private PlannedTask planTask(TypedCall made) {
-    Effects effects = effects();
-    Outgoing task = effects.task(made.to(made.type().name()), TaskTerms.DEFAULT);
-    return new PlannedTask(planned(task, made.result()), effects);
-  }
-
-  private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {
-    return new PlannedRequest<>(outgoing, object().home().actorClass().type().model(), result, this::scope);
-  }
-
   /**
    * Asks another actor. Until the answer comes, at most 30 s, this actor runs nothing else. The operation there may
    * only read: one that changes or sends anything is refused, because this operation may yet fail or run again.
@@ -359,7 +328,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param question calls an operation of the proxy that it is given, and returns its {@code Future}
    */
   protected final <T, R> Future<R> ask(Class<T> type, String key, Function<? super T, Future<R>> question) {
-    String target = scope().nameOf(type, key);
+    String target = scope().target(type, key).name();
     return question.apply(type.cast(TypedProxies.of(TypedProxies.model(type),
         (operation, arguments) -> scope().ask(target, operation.name(), arguments))));
   }
@@ -379,84 +348,80 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param <T> the interface of this actor
    */
   protected final <T> void remind(String name, Duration delay, Call0<T> operation) {
-    remind(name, now().plus(delay), operation);
+    scope().remind(name, delay, operation);
   }
 
   /** The same with one argument. */
   protected final <T, A> void remind(String name, Duration delay, Call1<T, A> operation, A a, Void... none) {
-    remind(name, now().plus(delay), operation, a);
+    scope().remind(name, delay, operation, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void remind(String name, Duration delay, Call2<T, A, B> operation, A a, B b, Void... none) {
-    remind(name, now().plus(delay), operation, a, b);
+    scope().remind(name, delay, operation, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void remind(String name, Duration delay, Call3<T, A, B, C> operation, A a, B b, C c,
       Void... none) {
-    remind(name, now().plus(delay), operation, a, b, c);
+    scope().remind(name, delay, operation, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void remind(String name, Duration delay, Call4<T, A, B, C, D> operation, A a, B b,
       C c, D d, Void... none) {
-    remind(name, now().plus(delay), operation, a, b, c, d);
+    scope().remind(name, delay, operation, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void remind(String name, Duration delay, Call5<T, A, B, C, D, E> operation, A a,
       B b, C c, D d, E e, Void... none) {
-    remind(name, now().plus(delay), operation, a, b, c, d, e);
+    scope().remind(name, delay, operation, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void remind(String name, Duration delay, Call6<T, A, B, C, D, E, F> operation,
       A a, B b, C c, D d, E e, F f, Void... none) {
-    remind(name, now().plus(delay), operation, a, b, c, d, e, f);
+    scope().remind(name, delay, operation, a, b, c, d, e, f);
   }
 
   /** As {@link #remind(String, Duration, Call0)}, at a time. */
   protected final <T> void remind(String name, Instant time, Call0<T> operation) {
-    remindAt(name, time, scope().ownCall(operation));
+    scope().remind(name, time, operation);
   }
 
   /** The same with one argument. */
   protected final <T, A> void remind(String name, Instant time, Call1<T, A> operation, A a, Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a));
+    scope().remind(name, time, operation, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void remind(String name, Instant time, Call2<T, A, B> operation, A a, B b, Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a, b));
+    scope().remind(name, time, operation, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void remind(String name, Instant time, Call3<T, A, B, C> operation, A a, B b, C c,
       Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a, b, c));
+    scope().remind(name, time, operation, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void remind(String name, Instant time, Call4<T, A, B, C, D> operation, A a, B b, C c,
       D d, Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a, b, c, d));
+    scope().remind(name, time, operation, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void remind(String name, Instant time, Call5<T, A, B, C, D, E> operation, A a, B b,
       C c, D d, E e, Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a, b, c, d, e));
+    scope().remind(name, time, operation, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void remind(String name, Instant time, Call6<T, A, B, C, D, E, F> operation,
       A a, B b, C c, D d, E e, F f, Void... none) {
-    remindAt(name, time, scope().ownCall(operation, a, b, c, d, e, f));
-  }
-
-  private void remindAt(String name, Instant time, ObjectCall call) {
-    effects().remind(name, time.toEpochMilli(), 0, call);
+    scope().remind(name, time, operation, a, b, c, d, e, f);
   }
 
   /**
@@ -466,52 +431,47 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param period 100 ms or more
    */
   protected final <T> void remindEvery(String name, Duration period, Call0<T> operation) {
-    remindRepeatedly(name, period, scope().ownCall(operation));
+    scope().remindEvery(name, period, operation);
   }
 
   /** The same with one argument. */
   protected final <T, A> void remindEvery(String name, Duration period, Call1<T, A> operation, A a, Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a));
+    scope().remindEvery(name, period, operation, a);
   }
 
   /** The same with two arguments. */
   protected final <T, A, B> void remindEvery(String name, Duration period, Call2<T, A, B> operation, A a, B b,
       Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a, b));
+    scope().remindEvery(name, period, operation, a, b);
   }
 
   /** The same with three arguments. */
   protected final <T, A, B, C> void remindEvery(String name, Duration period, Call3<T, A, B, C> operation, A a, B b,
       C c, Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c));
+    scope().remindEvery(name, period, operation, a, b, c);
   }
 
   /** The same with four arguments. */
   protected final <T, A, B, C, D> void remindEvery(String name, Duration period, Call4<T, A, B, C, D> operation, A a,
       B b, C c, D d, Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d));
+    scope().remindEvery(name, period, operation, a, b, c, d);
   }
 
   /** The same with five arguments. */
   protected final <T, A, B, C, D, E> void remindEvery(String name, Duration period, Call5<T, A, B, C, D, E> operation,
       A a, B b, C c, D d, E e, Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d, e));
+    scope().remindEvery(name, period, operation, a, b, c, d, e);
   }
 
   /** The same with six arguments. */
   protected final <T, A, B, C, D, E, F> void remindEvery(String name, Duration period,
       Call6<T, A, B, C, D, E, F> operation, A a, B b, C c, D d, E e, F f, Void... none) {
-    remindRepeatedly(name, period, scope().ownCall(operation, a, b, c, d, e, f));
-  }
-
-  private void remindRepeatedly(String name, Duration period, ObjectCall call) {
-    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), call);
+    scope().remindEvery(name, period, operation, a, b, c, d, e, f);
   }
 
   /** When the reminder of this name comes next; empty if there is none. */
   protected final Optional<Instant> reminder(String name) {
-    return Optional.ofNullable(scope().effects.reminder(name))
-        .map(set -> Instant.ofEpochMilli(set.atMs()));
+    return scope().reminder(name);
   }
 
   /** Removes the reminder of this name, if there is one. */
@@ -529,14 +489,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
     return scope().effects;
   }
 
-  final EntryEffects entryEffects() {
+  @Override
+  final EntryEffects entryEffects(boolean changes) {
     return scope().entries();
   }
 
-  final Map<String, EntryForm> declaredEntries() {
-    return entryForms;
-  }
-
+  @Override
   final void requireConstructing(String method) {
     if (object != null) {
       throw new IllegalStateException(getClass().getName() + " calls " + method + " in an operation; declare entries "

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.ActorScope;
+import io.holdfast.actor.scope.KeyScope;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
@@ -14,8 +15,8 @@ import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * How {@code actor.java} reaches the members of an {@link Actor}. They cannot be public, because in a nested subclass
- * they would hide the members of the classes around it.
+ * How the host reaches the members of an {@link Actor} or a {@link Self}. Those of an actor cannot be public, because
+ * in a nested subclass they would hide the members of the classes around it.
  */
 @ApiStatus.Internal
 public final class ActorAccess {
@@ -54,6 +55,19 @@ public final class ActorAccess {
 
   public static Map<String, EntryForm> entriesOf(Actor<?> actor) {
     return actor.declaredEntries();
+  }
+
+  public static Map<String, EntryForm> entriesOf(Self<?> self) {
+    return self.declaredEntries();
+  }
+
+  /** Returns a handle that fails each use until it {@link #belongTo(Self, KeyScope) belongs to a key}. */
+  public static <T> Self<T> newSelf(Class<T> declaration, String key) {
+    return new Self<>(declaration, key);
+  }
+
+  public static void belongTo(Self<?> self, KeyScope scope) {
+    self.belongTo(scope);
   }
 
   public static Runnable enter(TaskRun run, ContextInternal context) {

@@ -82,8 +82,8 @@ public final class Actors implements Deployable {
   }
 
   /**
-   * These classes, and the code for the {@link Actor#task tasks} of an interface. At most 100 of them run at once on
-   * each host. A method that returns a {@code Future} runs on an event loop; any other on a thread of its own.
+   * These classes, and the code for the {@link Actor#task tasks} of an interface or a class. At most 100 of them run
+   * at once on each host. A method that returns a {@code Future} runs on an event loop; any other on its own thread.
    *
    * @param implementation is called from many threads
    */
@@ -150,16 +150,7 @@ public final class Actors implements Deployable {
   }
 
   List<TaskCode> readTasks(ActorDeployment deployment) {
-    Map<String, TaskCode> byName = new LinkedHashMap<>();
-    for (Function<ActorDeployment, TaskCode> each : tasks) {
-      TaskCode read = each.apply(deployment);
-      TaskCode other = byName.put(read.name, read);
-      if (other != null) {
-        throw new IllegalArgumentException("the tasks of " + other + " and " + read + " both have the name '"
-            + read.name + "'; give one implementation for each interface, and the interfaces different simple names");
-      }
-    }
-    return List.copyOf(byName.values());
+    return TaskCode.requireDistinct(tasks.stream().map(each -> each.apply(deployment)).toList());
   }
 
   /**

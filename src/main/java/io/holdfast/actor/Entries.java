@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * A sorted map that belongs to one {@link Actor}, for data that is too large for its state. It lives on disk, and an
- * operation writes only the entries that it changes.
+ * A sorted map that belongs to one {@link Actor} or {@linkplain Self key}, for data that is too large for its state. It
+ * lives on disk, and an operation writes only the entries that it changes.
  *
  * <pre>{@code
  * private final Entries<Integer, String> seats = entries("seats", Integer.class, String.class);
@@ -36,7 +36,7 @@ import java.util.function.BiFunction;
  * @param <V> the values: a type in {@code docs/java-values.md}
  */
 public final class Entries<K, V> extends EntryRange<K, V> {
-  Entries(Actor<?> owner, String name) {
+  Entries(EntryOwner owner, String name) {
     super(owner, name, KeyRange.ALL);
   }
 
@@ -68,16 +68,24 @@ public final class Entries<K, V> extends EntryRange<K, V> {
   }
 
   /** Gives null if there is no such entry. */
-  @SuppressWarnings("unchecked") // it is of the class that the form has
   public Future<V> get(K key) {
-    return owner.entryEffects().get(form(), Collections.singletonList(key)).map(values -> (V) values.get(0));
+    return owner.whereCodeRuns(readOne(key));
+  }
+
+  @SuppressWarnings("unchecked") // it is of the class that the form has
+  Future<V> readOne(K key) {
+    return owner.entryEffects(false).get(form(), Collections.singletonList(key)).map(values -> (V) values.get(0));
   }
 
   /** The entries that there are of these keys, in the order given. It has the limits of {@link #ascending}. */
-  @SuppressWarnings("unchecked") // as above
   public Future<Map<K, V>> getAll(Collection<? extends K> keys) {
+    return owner.whereCodeRuns(readAll(keys));
+  }
+
+  @SuppressWarnings("unchecked") // as above
+  Future<Map<K, V>> readAll(Collection<? extends K> keys) {
     List<K> asked = new ArrayList<>(keys);
-    return owner.entryEffects().get(form(), asked).map(values -> {
+    return owner.entryEffects(false).get(form(), asked).map(values -> {
       Map<K, V> found = new LinkedHashMap<>();
       for (int i = 0; i < asked.size(); i++) {
         if (values.get(i) != null) {
@@ -90,24 +98,28 @@ public final class Entries<K, V> extends EntryRange<K, V> {
 
   /** How many entries there are. They are not counted one by one. */
   public Future<Long> size() {
-    return owner.entryEffects().size(form());
+    return owner.whereCodeRuns(readSize());
+  }
+
+  Future<Long> readSize() {
+    return owner.entryEffects(false).size(form());
   }
 
   /** Adds the entry, or replaces its value. If that is refused, the operation fails, whatever it catches. */
   public Entries<K, V> put(K key, V value) {
-    owner.entryEffects().put(form(), key, value);
+    owner.entryEffects(true).put(form(), key, value);
     return this;
   }
 
   /** Removes the entry, if there is one. */
   public Entries<K, V> remove(K key) {
-    owner.entryEffects().remove(form(), key);
+    owner.entryEffects(true).remove(form(), key);
     return this;
   }
 
   /** Removes all entries. That takes no longer for a million than for one. */
   public Entries<K, V> clear() {
-    owner.entryEffects().clear(name);
+    owner.entryEffects(true).clear(name);
     return this;
   }
 }

@@ -19,11 +19,11 @@ import java.util.Map;
  * @param <V> the values
  */
 public sealed class EntryRange<K, V> permits Entries {
-  final Actor<?> owner;
+  final EntryOwner owner;
   final String name;
   private final KeyRange range;
 
-  EntryRange(Actor<?> owner, String name, KeyRange range) {
+  EntryRange(EntryOwner owner, String name, KeyRange range) {
     this.owner = owner;
     this.name = name;
     this.range = range;
@@ -63,17 +63,18 @@ public sealed class EntryRange<K, V> permits Entries {
    * @param limit at most 10,000, and no more than 8 MiB take; else the read is {@code TooLarge}
    */
   public final Future<List<Map.Entry<K, V>>> ascending(int limit) {
-    return read(false, limit);
+    return owner.whereCodeRuns(read(false, limit));
   }
 
   /** As {@link #ascending}, but those with the highest keys, the highest first. */
   public final Future<List<Map.Entry<K, V>>> descending(int limit) {
-    return read(true, limit);
+    return owner.whereCodeRuns(read(true, limit));
   }
 
   @SuppressWarnings("unchecked") // they are of the classes that the form has
-  private Future<List<Map.Entry<K, V>>> read(boolean descending, int limit) {
-    return (Future<List<Map.Entry<K, V>>>) (Future<?>) owner.entryEffects().range(form(), range, descending, limit);
+  final Future<List<Map.Entry<K, V>>> read(boolean descending, int limit) {
+    return (Future<List<Map.Entry<K, V>>>) (Future<?>) owner.entryEffects(false)
+        .range(form(), range, descending, limit);
   }
 
   final EntryForm form() {

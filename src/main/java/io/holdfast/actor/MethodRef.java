@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import java.io.Serializable;
 
 /**
- * A reference to a method of an interface, such as {@code Stock::reserve}, for a call that runs later. The arguments
+ * A reference to a method, such as {@code Stock::reserve}, for a call that runs later. The arguments
  * stand beside it, and the compiler checks them:
  *
  * <pre>{@code
@@ -112,5 +112,54 @@ public interface MethodRef extends Serializable {
   interface Request6<T, A, B, C, D, E, F, R> extends MethodRef {
     /** Calls the operation. */
     Future<R> call(T target, A a, B b, C c, D d, E e, F f) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes no arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result0<T, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes one argument, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result1<T, A, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes two arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result2<T, A, B, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a, B b) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes three arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result3<T, A, B, C, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a, B b, C c) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes four arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result4<T, A, B, C, D, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a, B b, C c, D d) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes five arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result5<T, A, B, C, D, E, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a, B b, C c, D d, E e) throws Throwable;
+  }
+
+  /** A method of {@code T} that takes six arguments, and returns an {@code R}. */
+  @FunctionalInterface
+  interface Result6<T, A, B, C, D, E, F, R> extends MethodRef {
+    /** Calls the method. */
+    R call(T target, A a, B b, C c, D d, E e, F f) throws Throwable;
   }
 }

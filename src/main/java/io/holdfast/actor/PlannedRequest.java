@@ -7,14 +7,17 @@ import io.holdfast.actor.MethodRef.Call3;
 import io.holdfast.actor.MethodRef.Call4;
 import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.scope.Continuations;
-import io.holdfast.actor.scope.OperationScope;
+import io.holdfast.actor.scope.EffectScope;
+import io.holdfast.actor.scope.EffectScope.Target;
+import io.holdfast.actor.scope.MethodRefs;
+import io.holdfast.actor.scope.TypedCall;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
 import java.lang.reflect.Type;
 import java.util.function.Supplier;
 
 /**
- * A request of an actor, while the operation that makes it runs. Say here which operations of that actor get its
+ * A request of an actor or a key, while the operation that makes it runs. Say here which of its operations get the
  * outcome. Exactly one of them takes effect, once.
  *
  * <p>Each is a {@link MethodRef method reference}. Up to three further arguments may stand beside it:
@@ -26,13 +29,21 @@ public final class PlannedRequest<R> {
   private final Outgoing outgoing;
   private final TypeModel own;
   private final Type result;
-  private final Supplier<OperationScope> scope; // throws unless the operation may have an effect now
+  private final Supplier<EffectScope> scope; // throws unless the operation may have an effect now
 
-  PlannedRequest(Outgoing outgoing, TypeModel own, Type result, Supplier<OperationScope> scope) {
+  PlannedRequest(Outgoing outgoing, Type result, Supplier<EffectScope> scope) {
     this.outgoing = outgoing;
-    this.own = own;
     this.result = result;
     this.scope = scope;
+    own = scope.get().ownType();
+  }
+
+  static <R> PlannedRequest<R> of(Supplier<EffectScope> scope, Class<?> type, String key, MethodRef operation,
+      Object... arguments) {
+    EffectScope now = scope.get();
+    Target target = now.target(type, key);
+    TypedCall made = MethodRefs.call(target.type(), operation, arguments);
+    return new PlannedRequest<>(now.effects.send(made.to(target.name()), true), made.result(), scope);
   }
 
   /**

@@ -6,22 +6,34 @@ import io.holdfast.actor.MethodRef.Call2;
 import io.holdfast.actor.MethodRef.Call3;
 import io.holdfast.actor.MethodRef.Call4;
 import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.Outgoing;
+import io.holdfast.actor.scope.EffectScope;
+import io.holdfast.actor.scope.MethodRefs;
+import io.holdfast.actor.scope.TypedCall;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
- * A task of an actor, while the operation that makes it runs. Say here how it is tried, and which operations of that
- * actor get its outcome, as for a {@link PlannedRequest}. These options are stored with the task, and a
+ * A task of an actor or a key, while the operation that makes it runs. Say here how it is tried, and which of its
+ * operations get the outcome, as for a {@link PlannedRequest}. These options are stored with the task, and a
  * {@link TaskPolicy} on its method overrides them.
  */
 public final class PlannedTask {
   private final PlannedRequest<Object> request;
   private final Effects effects;
 
-  PlannedTask(PlannedRequest<Object> request, Effects effects) {
+  private PlannedTask(PlannedRequest<Object> request, Effects effects) {
     this.request = request;
     this.effects = effects;
+  }
+
+  static PlannedTask of(Supplier<EffectScope> scope, Class<?> type, MethodRef method, Object... arguments) {
+    TypedCall made = MethodRefs.call(MethodRefs.modelOfTasks(type), method, arguments);
+    Effects effects = scope.get().effects;
+    Outgoing task = effects.task(made.to(made.type().name()), TaskTerms.DEFAULT);
+    return new PlannedTask(new PlannedRequest<>(task, made.result(), scope), effects);
   }
 
   /** How long each attempt may take; 60 s by default. One that takes longer fails with {@code Unknown}. */

@@ -11,6 +11,7 @@ import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.TypedProxies;
 import io.vertx.core.internal.ContextInternal;
@@ -75,7 +76,7 @@ public final class TaskContext {
    * Reports run in order, and before the continuation. If one fails, the attempt fails with its error. They are dropped
    * once the attempt {@link #isCancelled is cancelled}, or the actor has deleted itself.
    *
-   * @param type the interface of that actor
+   * @param type the interface of that actor, or the class of that key
    * @param operation a {@link MethodRef method reference}; its arguments follow
    * @throws BadArguments if the actor has another type, or an argument has no value
    */
@@ -116,11 +117,13 @@ public final class TaskContext {
   }
 
   private void deliver(Class<?> type, MethodRef operation, Object... arguments) {
-    if (!TypedProxies.model(type).name().equals(ActorNames.type(attempt.actor()))) {
+    TypeModel own = run.classes().model(ActorNames.type(attempt.actor()));
+    TypeModel model = own != null && own.declaration() == type ? own : TypedProxies.model(type);
+    if (!model.name().equals(ActorNames.type(attempt.actor()))) {
       throw new BadArguments("this task reports to '" + attempt.actor() + "', which is no " + type.getSimpleName()
           + "; give the interface of the actor that has made the task");
     }
-    ObjectCall report = MethodRefs.call(TypedProxies.model(type), operation, arguments).to(attempt.actor());
+    ObjectCall report = MethodRefs.call(model, operation, arguments).to(attempt.actor());
     if (!run.isOver()) {
       run.loop().run(() -> run.report(report));
     }

@@ -1,6 +1,8 @@
 package io.holdfast.host;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.actor.Self;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.fields.FieldChoice.Declaration;
 import io.holdfast.model.plain.TypeArguments;
@@ -8,6 +10,7 @@ import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.ObjectDeployment;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.instance.CallRules;
+import io.holdfast.object.instance.KeyOptions;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.reference.InstanceReferences;
@@ -18,11 +21,16 @@ import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -101,7 +109,7 @@ public final class SharedVerticle implements Deployable {
    * node.
    *
    * <p>Its fields are stored as those of a {@link #durable} object, and it takes the same options. But a method that
-   * throws changes nothing, and only calls may change it: it can have no listeners, and no timer beyond a call.
+   * throws changes nothing, and only calls may change it: in place of timers, it sets reminders with its {@link Self}.
    *
    * @param name up to 100 lower-case letters, digits and underscores, a letter first
    * @param factory makes a new instance for a key whenever one is needed, so it should be quick and have no effects
@@ -111,6 +119,20 @@ public final class SharedVerticle implements Deployable {
       String... exposed) {
     return new SharedVerticle(CallRules.DEFAULT,
         Recipe.perKey(name, type, factory).withExposed(with(Set.of(), exposed)));
+  }
+
+  /**
+   * The same for a class that sets reminders, sends messages, starts tasks, keeps entries or deletes itself:
+   * {@code perKey("seat", Seat.class, (key, self) -> new Seat(self))}.
+   *
+   * @param factory gets the key, and the handle for the instance that it makes
+   */
+  @SuppressWarnings("unchecked") // the handle is made for that class
+  public static <T> SharedVerticle perKey(String name, Class<T> type, BiFunction<String, Self<T>, ? extends T> factory,
+      String... exposed) {
+    return new SharedVerticle(CallRules.DEFAULT, Recipe.perKey(name, type, factory,
+        (key, self) -> factory.apply(key, (Self<T>) self), key -> Extension.INSTALLED.newHandle(type, key))
+        .withExposed(with(Set.of(), exposed)));
   }
 
   /**
@@ -233,6 +255,60 @@ public final class SharedVerticle implements Deployable {
     Recipe own = recipe().orElseThrow(() -> new IllegalStateException("afterRestore() is for durable objects and "
         + "singletons; run the code before you deploy the instance"));
     return new SharedVerticle(rules, own.withHook(type, hook));
+  }
+
+  /**
+   * Returns keys with the code for their {@linkplain Self#task tasks}: any object, such as a bean. At most 100 of them
+   * run at once on each host. A method that returns a {@code Future} runs on an event loop; any other on its own thread.
+   *
+   * @param type an interface, or a class, whose public methods are the tasks. Waiting tasks find it by its simple name
+   * @param implementation is called from many threads
+   * @throws IllegalStateException unless this is a deployment of {@link #perKey}
+   */
+  public <T> SharedVerticle withTasks(Class<T> type, T implementation) {
+    return withTasks(type, implementation, OptionalInt.empty());
+  }
+
+  /**
+   * The same with another limit.
+   *
+   * @param atOnce from 1 to 2,000
+   */
+  public <T> SharedVerticle withTasks(Class<T> type, T implementation, int atOnce) {
+    return withTasks(type, implementation, OptionalInt.of(atOnce));
+  }
+
+  private SharedVerticle withTasks(Class<?> type, Object implementation, OptionalInt atOnce) {
+    Objects.requireNonNull(implementation, "implementation");
+    return forKeys("withTasks", own -> own.with(new KeyOptions.Tasks(type, implementation, atOnce)));
+  }
+
+  /**
+   * Returns keys with an index on these fields, as if their class had the annotation {@code Index}.
+   *
+   * @param paths one to four, such as {@code "customer", "placed"}
+   * @throws IllegalStateException unless this is a deployment of {@link #perKey}
+   */
+  public SharedVerticle index(String... paths) {
+    return forKeys("index", own -> own.withIndex(List.of(paths)));
+  }
+
+  /**
+   * Returns keys that refuse calls on purpose with these exceptions, as if their class had the annotation {@code
+   * Refusals}. Any other exception counts as a bug, and leaves an idempotency key free.
+   *
+   * @throws IllegalStateException unless this is a deployment of {@link #perKey}
+   */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only copied
+  public final SharedVerticle refusals(Class<? extends Throwable>... exceptions) {
+    return forKeys("refusals", own -> own.withRefusals(List.of(exceptions)));
+  }
+
+  private SharedVerticle forKeys(String option, UnaryOperator<KeyOptions> change) {
+    Recipe own = recipe().filter(Recipe::isPerKey).orElseThrow(() -> new IllegalStateException(option + "() is for "
+        + "perKey; deploy the class with that, or leave the option out"));
+    return new SharedVerticle(rules, own.withKeyOptions(change.apply(own.keyOptions())));
   }
 
   /**

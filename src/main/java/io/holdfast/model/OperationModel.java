@@ -112,7 +112,8 @@ public final class OperationModel {
     reads = plain != null ? plain.reads() : declared != null && declared.reads();
     grows = declared != null && declared.grows();
     shrinks = declared != null && declared.shrinks();
-    isInternal = method.isAnnotationPresent(Internal.class) && method.getAnnotation(Internal.class).value();
+    isInternal = plain != null && plain.isInternal()
+        || method.isAnnotationPresent(Internal.class) && method.getAnnotation(Internal.class).value();
     python = declared == null ? List.of() : List.of(declared.python());
     formerly = Stream.concat(Stream.ofNullable(declared).flatMap(its -> Arrays.stream(its.formerly())),
         Names.formerOf(method).stream()).toList();
@@ -372,7 +373,9 @@ public final class OperationModel {
   }
 
   private Parameters fromActors() {
-    if (fromActors == null) {
+    if (plain != null) { // its parameters take null from everybody
+      return parameters;
+    } else if (fromActors == null) {
       Conversions withNulls = new Conversions(Conversions.TypeUse.PARAMETER_FROM_ACTOR);
       fromActors = parameters.with(Arrays.stream(method.getParameters())
           .map(each -> new ParameterModel(each, withNulls, variables)).toList());
@@ -388,7 +391,7 @@ public final class OperationModel {
 
   /** Checks an argument of a call that is to be stored: one that its own class cannot read would wait for ever. */
   public void checkArgumentIsReadable(int index, Value value) {
-    if (triesArguments && value != null) {
+    if ((triesArguments || plain != null) && value != null) {
       checkIsReadable("An argument", fromActors().models().get(index).conversion(), value);
     }
   }
@@ -522,7 +525,7 @@ public final class OperationModel {
   /** One of them, by its position. */
   public Value argument(int index, Object object) {
     Conversion conversion = parameters.models().get(index).conversion();
-    if (!triesArguments) {
+    if (!triesArguments && (plain == null || object instanceof String || object instanceof Number)) {
       return Rings.toValue(conversion, object);
     }
     Value value = RecordForm.checked(() -> Rings.toValue(conversion, object));

@@ -252,24 +252,42 @@ public final class TypeModel {
         .sorted(Comparator.comparing(Method::getName)).toList();
   }
 
-  /** Reads an interface of tasks, as {@link #of} does. Its methods need not return a Future. */
+  /**
+   * Reads an interface of tasks, as {@link #of} does. Its methods need not return a Future. The tasks of a class are
+   * its public methods, except those that are overloaded, or whose arguments or results cannot be stored.
+   */
   public static TypeModel ofTasks(Class<?> declaration) {
-    if (!declaration.isInterface()) {
-      throw new IllegalArgumentException(declaration.getName() + " is not an interface; declare its tasks in one");
-    }
     String name = Names.snakeCase(declaration.getSimpleName());
     InterfaceReader reader = new InterfaceReader(name, TYPES.constructType(declaration));
     Conversions both = new Conversions(Conversions.TypeUse.ANY);
-    return new TypeModel(name, declaration, methodsOf(declaration).stream()
-        .map(each -> reader.task(each, both)).toList(), MethodList.NONE, false, null)
-        .withoutOverloads().withoutInternal();
+    if (declaration.isInterface()) {
+      return new TypeModel(name, declaration, methodsOf(declaration).stream()
+          .map(each -> reader.task(each, both)).toList(), MethodList.NONE, false, null)
+          .withoutOverloads().withoutInternal();
+    }
+    List<OperationModel> tasks = new ArrayList<>();
+    SortedMap<String, String> reasons = new TreeMap<>();
+    Arrays.stream(declaration.getMethods())
+        .filter(each -> !Modifier.isStatic(each.getModifiers()) && !each.isSynthetic() && !PlainClass.isOfObject(each))
+        .collect(Collectors.groupingBy(Method::getName, TreeMap::new, Collectors.toList())).values().forEach(same -> {
+          try {
+            if (same.size() > 1) {
+              throw new IllegalArgumentException("it is overloaded; give it a name of its own");
+            }
+            tasks.add(reader.task(same.getFirst(), both));
+          } catch (IllegalArgumentException unfit) {
+            reasons.put(Signatures.of(same.getFirst()), unfit.getMessage());
+          }
+        });
+    return new TypeModel(name, declaration, tasks, new MethodList(reasons), false, null).withoutInternal();
   }
 
   /** Only actors refuse the calls of clients, so anywhere else the mark would protect nothing. */
   private TypeModel withoutInternal() {
     if (!internal.isEmpty()) {
       throw new IllegalArgumentException(declaration.getName() + "." + internal.get(0).method().getName() + " is "
-          + "marked @Internal, which only an operation of an actor can be; remove the mark, and use permissions");
+          + "marked @Internal, which only an operation of an actor or a key can be; remove the mark, and use "
+          + "permissions");
     }
     return this;
   }
@@ -330,9 +348,13 @@ public final class TypeModel {
   }
 
   public static TypeModel ofPlainClass(String name, Class<?> type, PlainClass read) {
+    return ofKeys(name, type, read).withoutInternal();
+  }
+
+  /** The same for a class with an object for each key, which may have {@link Internal} methods. */
+  public static TypeModel ofKeys(String name, Class<?> type, PlainClass read) {
     return new TypeModel(name, type, read.callable().stream()
-        .map(each -> new OperationModel(name, each)).toList(), read.list(), false,
-        new ChildTypes(name, read)).withoutInternal();
+        .map(each -> new OperationModel(name, each)).toList(), read.list(), false, new ChildTypes(name, read));
   }
 
   /** Null unless it is a plain class. */

@@ -12,6 +12,7 @@ import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.fields.CalledMethods;
 import io.holdfast.model.plain.PlainClass;
 import io.holdfast.object.instance.DescribedInstance;
 import io.holdfast.object.instance.HookMethods;
@@ -143,9 +144,11 @@ public final class ObjectType {
   /** The same with the operations of its class. Throws as {@link #ofPlainClass} does. */
   @ApiStatus.Internal
   public static ObjectType ofRecipe(String name, Recipe recipe) {
-    return ofStanding(name).withModel(TypeModel.ofPlainClass(name, recipe.type(),
-        PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(), recipe.typed())
-            .withoutHooks(HookMethods.of(recipe))));
+    PlainClass read = PlainClass.asDeclared(recipe.type(), recipe.exposed(), recipe.reading(), recipe.remote(),
+        recipe.typed()).withoutHooks(HookMethods.of(recipe));
+    return ofStanding(name).withModel(!recipe.isPerKey() ? TypeModel.ofPlainClass(name, recipe.type(), read)
+        : TypeModel.ofKeys(name, recipe.type(), read.withInternal(recipe.hasHandle()
+            ? CalledMethods.referredToBy(recipe.type()) : any -> false)));
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {

@@ -39,8 +39,8 @@ class ActorPackagesTest {
 
   @Test
   void nothingOutsideTheSeamKnowsWhereTheCodeRuns() {
-    noClasses().that().resideOutsideOfPackages(ROOT, ROOT + ".java", ROOT + ".scope").should().dependOnClassesThat()
-        .resideInAnyPackage(ROOT, ROOT + ".java", ROOT + ".scope").check(CLASSES);
+    noClasses().that().resideOutsideOfPackages(ROOT, ROOT + ".java", ROOT + ".plain", ROOT + ".scope").should()
+        .dependOnClassesThat().resideInAnyPackage(ROOT, ROOT + ".java", ROOT + ".scope").check(CLASSES);
     noClasses().that().resideOutsideOfPackages(ROOT + ".worker", ROOT + ".host").should()
         .dependOnClassesThat(resideInAPackage(ROOT + ".worker").or(belongToAnyOf(SharedPool.class))).check(CLASSES);
     noClasses().that().resideOutsideOfPackages(ROOT + ".plain", ROOT + ".host").should().dependOnClassesThat()

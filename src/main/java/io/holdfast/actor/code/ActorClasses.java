@@ -1,6 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.OnDemandTypes;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.ClassRevision;
@@ -258,6 +259,21 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     return byType.get(type);
   }
 
+  /** The deployment of {@code perKey} that has this class; null for none. @throws BadArguments if several have it */
+  public ActorClass perKeyOf(Class<?> plain) {
+    ActorClass found = null;
+    for (ActorClass each : byType.values()) {
+      if (each.isPerKey() && each.type().model().declaration() == plain) {
+        if (found != null) {
+          throw new BadArguments(plain.getName() + " is deployed as both '" + found.name() + "' and '" + each.name()
+              + "'; name the target by an interface that is marked @SharedType");
+        }
+        found = each;
+      }
+    }
+    return found;
+  }
+
   /** Null if this host has no code for the tasks of this name. */
   public TaskCode tasks(String name) {
     TaskCode own = tasks.get(name);
@@ -282,7 +298,7 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
 
   public static String missingTasks(String name) {
     return "this host has no code for the tasks '" + HoldfastException.shortened(name) + "'; deploy it on every host, "
-        + "with 'serve --tasks' or Actors.withTasks, or start a worker that has it";
+        + "with 'serve --tasks' or withTasks, or start a worker that has it";
   }
 
   public List<String> problemsOfTasks() {

@@ -240,6 +240,10 @@ public final class Effects {
 
   // ---------------------------------------------------------------- what becomes of it
 
+  public boolean deletes() {
+    return isDeleted;
+  }
+
   public boolean hasNoState() {
     return isDeleted || data.state() == null;
   }

@@ -5,6 +5,9 @@ import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.ActorRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -34,6 +37,19 @@ public abstract class TaskCode {
     }
     this.name = name;
     this.atOnce = atOnce;
+  }
+
+  /** Returns the tasks of one deployment. @throws IllegalArgumentException if two have the same name */
+  public static List<TaskCode> requireDistinct(List<TaskCode> all) {
+    Map<String, TaskCode> byName = new HashMap<>();
+    for (TaskCode each : all) {
+      TaskCode other = byName.put(each.name, each);
+      if (other != null) {
+        throw new IllegalArgumentException("the tasks of " + other + " and " + each + " both have the name '"
+            + each.name + "'; give one implementation for each interface, and the interfaces different simple names");
+      }
+    }
+    return all;
   }
 
   /** Begins an attempt, on its loop. It has to be ended, also if it is cancelled. That frees its place. */

@@ -52,7 +52,13 @@ public final class ActorExtension implements Extension {
 
   @Override
   public void deploy(PerKeyDeployment plain) {
-    ActorClasses.of(plain.context().owner()).add(plain.context(), List.of(new PerKeyClass(plain)), List.of());
+    PerKeyClass type = new PerKeyClass(plain);
+    ActorClasses.of(plain.context().owner()).add(plain.context(), List.of(type), type.tasks());
+  }
+
+  @Override
+  public Object newHandle(Class<?> type, String key) {
+    return PerKeyClass.newHandle(type, key);
   }
 
   @Override

@@ -101,7 +101,7 @@ public final class JavaActorClass implements ActorClass {
     state = StateModel.ofActor(implementation, recordOf(implementation), warnings);
     // Now, because a deployment may replace the files while the class still runs.
     Long fingerprint = deployment.isOnHost() || downgrades() ? CodeFingerprint.of(implementation) : null;
-    NamedRefusals.requireStorable(implementation);
+    NamedRefusals.of(implementation).requireStorable(implementation);
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
       throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "

@@ -11,11 +11,11 @@ import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
-import io.holdfast.actor.code.UnreadableResults;
 import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.scope.OperationScope;
+import io.holdfast.actor.scope.WaitingCalls;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
@@ -25,7 +25,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
@@ -236,7 +235,7 @@ final class JavaCode implements ActorCode, ActorScope {
         returned = (Future<?>) (activation.cause() == Activation.Cause.CLIENT ? operation.run(actor, arguments())
             : operation.runForActor(actor, arguments()));
       } catch (Throwable failure) {
-        throw activation.waitsForCode() ? orUnreadable(failure, activation.call()) : failure;
+        throw WaitingCalls.errorOf(failure, home, activation, this::arguments);
       }
       Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
           () -> type + "." + operation.method().getName() + " has returned null; return a Future"),
@@ -249,27 +248,6 @@ final class JavaCode implements ActorCode, ActorScope {
     private Arguments arguments() {
       return operation.versions().arguments(activation.call().arguments(), activation.hasWaited(),
           type.warnings(), home.knownSchemas());
-    }
-
-    /**
-     * Some version of the class has written these arguments, so the one that can read them may be deployed again. But
-     * this version may have returned null for a continuation that takes a primitive, which fails as it would in Java.
-     */
-    private Throwable orUnreadable(Throwable failure, Call call) {
-      if (activation.isContinuation() && operation.unboxesNull(call.arguments())) {
-        return failure;
-      }
-      try {
-        operation.checkForActor(arguments(), null);
-        return failure;
-      } catch (RuntimeException unfit) {
-        if (activation.isContinuation()) {
-          return UnreadableResults.declined(home, activation, unfit.getMessage());
-        }
-        return HoldfastException.about(home.actorClass().name(), false, new Unavailable(call + " waits for a class "
-            + "that can read its arguments (" + unfit.getMessage() + "); deploy one, or discard it with "
-            + "'holdfast failed'"));
-      }
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class TaskClass extends TaskCode {
     model.operations().forEach(operation -> rates.put(operation.name(), readRate(operation)));
     for (Method own : implementation.getClass().getMethods()) {
       for (Class<? extends Annotation> mark : List.of(TaskPolicy.class, TaskRate.class)) {
-        if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(mark)) {
+        if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(mark) && model.operation(own) == null) {
           throw new IllegalArgumentException("@" + mark.getSimpleName() + " has no effect on " + own
               + "; put it on the method of " + this);
         }

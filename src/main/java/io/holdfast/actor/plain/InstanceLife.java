@@ -1,6 +1,12 @@
 package io.holdfast.actor.plain;
 
+import io.holdfast.actor.ActorAccess;
+import io.holdfast.actor.Self;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.scope.EffectScope;
+import io.holdfast.actor.scope.KeyScope;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -15,6 +21,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.WorkerPool;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
@@ -22,7 +29,7 @@ import java.util.function.Function;
  * One instance of a key, from its first call until a call fails or the key leaves the heap. It has a context of its
  * own, so that the keys do not wait for each other on workers. All of the user's code runs there.
  */
-final class InstanceLife {
+final class InstanceLife implements KeyScope {
   final ContextInternal context;
   final boolean isOnLoop;
   final ProxyScope scope;
@@ -70,6 +77,28 @@ final class InstanceLife {
     return CallbackOrder.afterCallbacks(returned, this::execute);
   }
 
+  @Override
+  public EffectScope running(boolean changes) {
+    PerKeyTurn now = turn;
+    EffectScope scope = now == null ? null : now.effectScope(changes);
+    if (scope == null) {
+      throw home.late();
+    }
+    return scope;
+  }
+
+  /** Entries answer on the actor's loop. */
+  @Override
+  public <T> Future<T> whereMethodsRun(Future<T> read) {
+    if (isOnLoop) {
+      return read;
+    }
+    ContextInternal caller = ContextInternal.current();
+    Promise<T> there = (caller != null && caller.unwrap() == context ? caller : context).promise();
+    read.onComplete(there);
+    return there.future();
+  }
+
   // ---------------------------------------------------------------- on its context
 
   Object target() {
@@ -92,6 +121,7 @@ final class InstanceLife {
 
   private void make(StateSet stored) {
     instance = newInstance();
+    requireDeclaredEntries();
     DictValue changed = stored == null ? instance.begin() : restore(stored);
     DictValue hooked = instance.runHooks();
     changed = hooked != null ? hooked : changed;
@@ -102,14 +132,36 @@ final class InstanceLife {
     }
     type.tellFields(instance);
     isWatched = type.watches(instance);
+    if (instance.handle() instanceof Self<?> self) {
+      ActorAccess.belongTo(self, this);
+    }
+  }
+
+  /** By their names. */
+  Map<String, EntryForm> declaredEntries() {
+    return instance.handle() instanceof Self<?> self ? ActorAccess.entriesOf(self) : Map.of();
+  }
+
+  /** Under a new name the entries would seem to be gone. */
+  private void requireDeclaredEntries() {
+    for (EntriesCounted stored : home.data().entries().values()) {
+      if (!declaredEntries().containsKey(stored.name())) {
+        throw unfit(type + " does not declare the entries '" + stored.name() + "', of which " + stored.size()
+            + " are stored; declare them under that name with Self.entries. Nothing is lost");
+      }
+    }
+  }
+
+  private Unavailable unfit(String why) {
+    home.stateIsUnfit(why);
+    return new Unavailable("'" + home.name() + "' cannot be used at this host: " + why);
   }
 
   private DictValue restore(StateSet stored) {
     try {
       return instance.restore(stored.version() - 1, stored.state());
     } catch (Unavailable unfit) {
-      home.stateIsUnfit(unfit.getMessage());
-      throw new Unavailable("'" + home.name() + "' cannot be used at this host: " + unfit.getMessage());
+      throw unfit(unfit.getMessage());
     }
   }
 
@@ -146,6 +198,11 @@ final class InstanceLife {
     first = null;
     isIntact = true;
     return stateOf(instance, changed);
+  }
+
+  /** The state that a new instance has. */
+  StateSet freshState() {
+    return withSpare(spare -> stateOf(spare, spare.begin()));
   }
 
   /** If the next instance would begin otherwise, as with a random id, the call's answer depends on this one. */

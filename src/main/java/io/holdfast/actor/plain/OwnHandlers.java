@@ -50,7 +50,7 @@ public final class OwnHandlers extends InstanceHandlers {
   @Override
   public ScheduledExecutorService executor(ContextInternal context) {
     throw new IllegalStateException("an object of perKey has no executor, because it would lose its tasks when it is "
-        + "idle. " + PerKeyRules.USE_SCHEDULE);
+        + "idle. " + PerKeyRules.USE_REMINDER);
   }
 
   /** Why a call must not end now; null if it may. */
@@ -60,6 +60,6 @@ public final class OwnHandlers extends InstanceHandlers {
         ? "an event-bus consumer of the object is still registered, but would end when the object is idle. Let a "
             + "verticle consume the messages, and call the object"
         : "a timer of the object is still pending, but would end when the object is idle. "
-            + PerKeyRules.USE_SCHEDULE + ". If the timer is a timeout, cancel it before the method's Future completes";
+            + PerKeyRules.USE_REMINDER + ". If the timer is a timeout, cancel it before the method's Future completes";
   }
 }

@@ -1,12 +1,17 @@
 package io.holdfast.actor.plain;
 
+import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.ClassVersion;
+import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
+import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.java.NamedRefusals;
+import io.holdfast.actor.java.TaskClass;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.objects.PerKeyDeployment;
@@ -28,6 +33,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +63,8 @@ public final class PerKeyClass implements ActorClass {
   final Recipe recipe;
   /** The lives that have an instance, or are about to make one. */
   final Set<InstanceLife> lives = ConcurrentHashMap.newKeySet();
+  final NamedRefusals refusals;
+  private final List<TaskCode> tasks;
   private final ObjectType type;
   private final ActorRules rules;
   private final ClassRevision revision;
@@ -76,6 +84,8 @@ public final class PerKeyClass implements ActorClass {
     recipe = deployment.recipe();
     PerKeyRules.check(recipe, deployment.model());
     type = FactObject.STORED.withModel(deployment.model());
+    refusals = NamedRefusals.of(recipe.type()).and(recipe.keyOptions().refusals()).requireStorable(recipe.type());
+    tasks = readTasks();
     rules = new ActorRules(false, Optional.of(deployment.rules().timeLimitMs()).filter(ms -> ms > 0), Optional.empty(),
         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.empty());
@@ -83,6 +93,18 @@ public final class PerKeyClass implements ActorClass {
     revision = new ClassRevision(ofForm.version() + 1, ofForm.components());
     stateSchema = describeStates();
     methodSchema = describeMethods();
+  }
+
+  /** Returns the {@code Self} for a new instance. */
+  public static Object newHandle(Class<?> type, String key) {
+    return ActorAccess.newSelf(type, key);
+  }
+
+  private List<TaskCode> readTasks() {
+    ActorDeployment where = deployment.context() == null ? new ActorDeployment((Vertx) null)
+        : new ActorDeployment(deployment.context());
+    return TaskCode.requireDistinct(recipe.keyOptions().tasks().stream().<TaskCode>map(each ->
+        new TaskClass(each.type(), each.implementation(), each.atOnce().orElse(TaskCode.AT_ONCE), where)).toList());
   }
 
   private Value describeMethods() {
@@ -117,6 +139,11 @@ public final class PerKeyClass implements ActorClass {
   @Override
   public ActorRules rules() {
     return rules;
+  }
+
+  @Override
+  public List<TaskCode> tasks() {
+    return tasks;
   }
 
   @Override
@@ -182,6 +209,11 @@ public final class PerKeyClass implements ActorClass {
   }
 
   // ---------------------------------------------------------------- for its instances; on any thread
+
+  /** That of its stored states and entries. */
+  long version() {
+    return revision.version();
+  }
 
   boolean isUndeployed() {
     return isUndeployed;

@@ -33,10 +33,6 @@ final class PerKeyCode implements ActorCode {
 
   @Override
   public CodeTurn prepare(Activation activation) {
-    if (!home.data().entries().isEmpty()) {
-      throw new Unavailable("'" + home.name() + "' has the entries of an actor, which " + type + " cannot take; deploy "
-          + "the actor's class again, or give perKey another name. Nothing is lost");
-    }
     enlist();
     life.turn = new PerKeyTurn(this, life, activation);
     return life.turn;

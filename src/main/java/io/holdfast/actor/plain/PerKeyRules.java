@@ -16,7 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class PerKeyRules {
   static final String USE_TOPIC = "Publish its events to a topic instead (docs/durable-objects.md)";
-  static final String USE_SCHEDULE = "Let a schedule call the object at that time instead (docs/durable-objects.md)";
+  static final String USE_REMINDER = "Set a reminder with its Self instead (docs/keys.md)";
   static final String AWAIT_CHANGE = "Let the method return a Future that completes after the change, or let the "
       + "callback call the object";
   private static final Pattern TIMER = Pattern.compile("io\\.vertx\\.[\\w.]*Vertx\\.set(Timer|Periodic)"
@@ -48,7 +48,7 @@ public final class PerKeyRules {
     // A method that returns a Future may rightly wait for its timer.
     if (timer.isPresent() && methods.stream().allMatch(each -> each.plain().shape().future() == null)) {
       throw new IllegalArgumentException(recipe.type().getName() + " " + timer.get() + ", but an object of perKey "
-          + "would lose its timers when it is idle. " + USE_SCHEDULE);
+          + "would lose its timers when it is idle. " + USE_REMINDER);
     }
     List<String> late = LateCallbacks.of(recipe.type(), recipe.fields());
     if (!late.isEmpty()) {

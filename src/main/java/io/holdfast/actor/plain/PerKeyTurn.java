@@ -1,8 +1,13 @@
 package io.holdfast.actor.plain;
 
 import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.Activation.Cause;
 import io.holdfast.actor.code.ActorCode.CodeTurn;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.scope.EffectScope;
+import io.holdfast.actor.scope.WaitingCalls;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
@@ -10,6 +15,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
@@ -32,9 +38,11 @@ final class PerKeyTurn implements CodeTurn {
   private Promise<Value> outcome; // null unless it is awaited
   // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
   private StateSet changed;
+  private StateSet fresh; // for entries, which need a stored state; null if the key has one
   private boolean hasThrown;
   private boolean isSpoilt; // a read has thrown, and has changed the instance
   private volatile boolean hasFinished;
+  private volatile EffectScope open; // null unless the user's code runs; that may go on in another thread
   // guarded by this, so that no interrupt reaches the thread's next task
   private Thread thread;
   private boolean isOver;
@@ -86,16 +94,21 @@ final class PerKeyTurn implements CodeTurn {
     }
     ReferenceScope scope = !operation.plain().takesReferences() ? life.scope
         : new ProxyScope(code.type, code.home.name(), life::target, activation.call());
+    Effects effects = activation.effects();
+    if (!life.declaredEntries().isEmpty()) {
+      effects.mayUse(new EntryEffects(code.home, activation.context(), code.type.version(), operation.reads()));
+    }
+    open = new EffectScope(code.home, activation);
     Future<?> returned;
     try {
-      Arguments given = activation.call().arguments(); // an actor's message also has the names of its parameters
-      Object result = operation.run(target, activation.cause().isTriedAgain() ? ParameterNames.strip(given)
-          : activation.hasWaited() ? given : operation.input(given), scope);
+      Object result = operation.run(target, arguments(), scope);
       returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
-      returned = Future.failedFuture(thrown);
+      returned = Future.failedFuture(scope.apply(() ->
+          WaitingCalls.errorOf(thrown, code.home, activation, this::arguments)));
     }
-    return returned.compose(result -> Future.succeededFuture(finish(result)), thrown -> {
+    return returned.compose(result -> effects.settle(finish(result)), thrown -> {
+      open = null;
       isSpoilt = operation.reads() && life.hasStrayChange();
       hasThrown = true;
       hasFinished = true;
@@ -103,8 +116,33 @@ final class PerKeyTurn implements CodeTurn {
     });
   }
 
+  /** A message has the parameter names of its sender's view, which need not be those of the class. */
+  private Arguments arguments() {
+    Arguments given = activation.call().arguments();
+    if (activation.cause() == Cause.REMINDER || activation.isContinuation()) {
+      return operation.versions().arguments(given, true, code.type.warnings(), code.home.knownSchemas());
+    }
+    return activation.cause().isTriedAgain() ? ParameterNames.strip(given)
+        : activation.hasWaited() ? given : operation.input(given);
+  }
+
+  /** Returns null unless the code on this thread may belong to this call. */
+  EffectScope effectScope(boolean changes) {
+    EffectScope scope = open;
+    Origin current = Origin.current();
+    if (scope == null || current != null && current.object().equals(code.home.name())
+        && !current.isSameOperation(activation.origin())) {
+      return null;
+    } else if (changes && operation.reads()) {
+      throw new IllegalStateException(activation.call() + " is declared as reading, so it cannot change, send or "
+          + "schedule anything; remove it from reading");
+    }
+    return scope;
+  }
+
   /** The result may be a part of the instance, so it is converted on its context, as the state is. */
   private Value finish(Object result) {
+    open = null;
     String refusal = life.refusalOfEnd();
     if (refusal != null) {
       throw new Failed("TypeError", activation.call() + " had no effect: " + refusal);
@@ -115,7 +153,11 @@ final class PerKeyTurn implements CodeTurn {
           + "fields have changed. If the method changes them, remove it from reading, or name a cache in without. "
           + "Otherwise a callback has changed them after its call. " + PerKeyRules.AWAIT_CHANGE);
     }
-    changed = operation.reads() ? null : life.changedByCall();
+    Effects effects = activation.effects();
+    changed = operation.reads() || effects.deletes() ? null : life.changedByCall();
+    if (changed == null && effects.entries() != null && effects.hasNoState() && !operation.reads()) {
+      fresh = life.freshState();
+    }
     hasFinished = true;
     return value;
   }
@@ -135,11 +177,13 @@ final class PerKeyTurn implements CodeTurn {
 
   @Override
   public List<ActorFact> facts(Object result) {
-    StateSet state = changed != null || activation.onlyReads() ? changed : life.unstored.get();
+    Effects effects = activation.effects();
+    StateSet state = changed != null || activation.onlyReads() || effects.deletes() ? changed : life.unstored.get();
+    state = state == null && effects.needsStateForEntries() ? fresh : state;
     if (state != null) {
-      activation.effects().store(state, SortedParts.NONE);
+      effects.store(state, SortedParts.NONE);
     }
-    return activation.effects().facts();
+    return effects.facts();
   }
 
   @Override
@@ -156,12 +200,14 @@ final class PerKeyTurn implements CodeTurn {
 
   @Override
   public void end(boolean tookEffect) {
+    open = null;
     if (!hasFinished) {
       cutOff();
     } else if (tookEffect && !activation.onlyReads()) {
       life.unstored.set(null);
     }
-    code.ended(tookEffect || hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
+    code.ended(tookEffect ? !activation.effects().deletes()
+        : hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
   }
 
   private void cutOff() {
@@ -177,7 +223,7 @@ final class PerKeyTurn implements CodeTurn {
   /** Only the method's own exception is an answer. A factory may succeed at the next attempt. */
   @Override
   public boolean leavesKeyFree(HoldfastException failure) {
-    return !hasFinished || !hasThrown;
+    return !hasFinished || !hasThrown || code.type.refusals.isBug(failure);
   }
 
   @Override

@@ -63,9 +63,10 @@ public final class Continuations {
     int slot = outcome == null ? -1 : 0;
     TypedCall call = new TypedCall(own, operation, MethodRefs.asDeclared(own, operation, slot + 1, further));
     Continuation made = new Continuation(operation.name(), others(call, slot), slot < 0 ? Value.none() : Value.of(0));
-    if (!operation.method().isAnnotationPresent(Internal.class)) {
+    if (!operation.isInternal() && !operation.method().isAnnotationPresent(Internal.class)) {
       throw new BadArguments("clients can call " + own.name() + "." + operation.name() + ", and so fake the outcome "
-          + "that it continues. Mark it @Internal in its interface, or @Internal(false) if they may call it");
+          + "that it continues. " + (operation.plain() == null ? "Mark it @Internal in its interface"
+              : "Remove its modifier public") + ", or mark it @Internal(false) if they may call it");
     } else if (known == null && cache != null) {
       cache.set(new Known(own, outcome, further.length == 0 ? made : null));
     }

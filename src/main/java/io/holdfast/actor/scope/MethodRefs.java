@@ -1,8 +1,10 @@
 package io.holdfast.actor.scope;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.system.PerClass;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandleInfo;
@@ -10,7 +12,6 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -47,8 +48,12 @@ public final class MethodRefs {
     if (found == null || found.type != type) {
       SerializedLambda described = describe(function);
       found = new Found(type, Stream.concat(type.operations().stream(), type.internal().stream())
-          .filter(each -> described != null && refersTo(described, type, each.method())).findAny()
-          .orElseThrow(() -> refusalOf(type, described)));
+          .filter(each -> described != null && each.method() != null && refersTo(described, type, each.method()))
+          .findAny().orElseThrow(() -> refusalOf(type, described)));
+      if (found.operation.plain() != null && found.operation.plain().takesReferences()) {
+        throw new BadArguments(type.name() + "." + found.operation.name() + " takes a listener or a proxy, which a "
+            + "call that runs later cannot keep; let it take a name or a key");
+      }
       cache.set(found);
     }
     return found.operation;
@@ -66,8 +71,18 @@ public final class MethodRefs {
           + form + ". Give variable arguments as one array. For then and orElse, move a branch into the "
           + "continuation's operation, which gets the outcome");
     }
-    return new BadArguments(described.getImplClass().replace('/', '.') + "::" + described.getImplMethodName()
-        + " is no operation of the interface " + type.declaration().getName() + ". " + form);
+    String given = described.getImplClass().replace('/', '.') + "::" + described.getImplMethodName();
+    if (type.declaration().isInterface() || described.getCapturedArgCount() > 0) {
+      return new BadArguments(given + " is no operation of the " + (type.declaration().isInterface() ? "interface "
+          : "class ") + type.declaration().getName() + ". " + form);
+    }
+    String operation = Names.snakeCase(described.getImplMethodName());
+    String leftOut = type.methods().explain(operation);
+    return new BadArguments(given + " cannot run later: " + (type.find(operation) != null
+        ? "it is overloaded, and a stored call finds its method by the name alone; give it a name of its own"
+        : !leftOut.isEmpty() ? leftOut
+        : type.children() == null ? "a task must be a public method of " + name + " that is not static"
+        : "it is not shared, and " + name + " has no such reference itself; mark the method @Internal"));
   }
 
   /** Null for anything but a serializable lambda or method reference. */
@@ -85,16 +100,12 @@ public final class MethodRefs {
   }
 
   private static boolean refersTo(SerializedLambda described, TypeModel type, Method method) {
-    return described.getImplMethodKind() == MethodHandleInfo.REF_invokeInterface
+    return described.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic
         && described.getCapturedArgCount() == 0 && described.getImplMethodName().equals(method.getName())
         && described.getImplMethodSignature().equals(
             MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString())
-        && isOrExtends(type.declaration(), described.getImplClass().replace('/', '.'));
-  }
-
-  private static boolean isOrExtends(Class<?> declaration, String name) {
-    return declaration.getName().equals(name)
-        || Arrays.stream(declaration.getInterfaces()).anyMatch(base -> isOrExtends(base, name));
+        && PlainClass.supertypes(type.declaration())
+            .anyMatch(each -> each.getName().equals(described.getImplClass().replace('/', '.')));
   }
 
   /**

@@ -20,7 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Adds objects that exist on demand, without a verticle, to a host and to the tools that read its journal. Actors are
- * the only extension, and this is the only file of the host that uses their package. The default methods, here and in
+ * the only extension, and this is the only file of the host that calls their package. The default methods, here and in
  * the interfaces that this one leads to, make a host without an extension.
  */
 @ApiStatus.Internal
@@ -75,7 +75,16 @@ public interface Extension {
 
   /** Gives a plain class an object for each key. Blocks, and throws if the class cannot work so. */
   default void deploy(PerKeyDeployment plain) {
-    throw new IllegalStateException("perKey needs the package of actors; keep all of Holdfast in the jar");
+    throw leftOut();
+  }
+
+  /** Returns the {@code Self} for a new instance of a key. */
+  default Object newHandle(Class<?> type, String key) {
+    throw leftOut();
+  }
+
+  private static IllegalStateException leftOut() {
+    return new IllegalStateException("perKey needs the package of actors; keep all of Holdfast in the jar");
   }
 
   default Future<?> undeploy(Context deployment) {

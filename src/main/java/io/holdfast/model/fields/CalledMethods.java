@@ -1,15 +1,21 @@
 package io.holdfast.model.fields;
 
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.model.fields.JdkAccess.Use;
+import io.holdfast.model.plain.PlainClass;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
+import io.holdfast.system.UsedMembers;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -32,6 +38,22 @@ public final class CalledMethods {
   /** As {@code package.Class.method}, with those of its superclasses. */
   public static Stream<String> of(Class<?> type) {
     return USES.get(type).stream().filter(use -> !use.isField()).map(use -> use.owner() + "." + use.name());
+  }
+
+  /**
+   * The methods of which the class or a superclass makes a serializable reference, such as {@code Seat::expire} for a
+   * reminder. The compiler repeats each of those in one method. Blocks.
+   */
+  public static Predicate<Method> referredToBy(Class<?> type) {
+    Set<String> lineage = PlainClass.supertypes(type).map(each -> each.getName().replace('.', '/'))
+        .collect(Collectors.toSet());
+    Set<String> referred = PlainClass.supertypes(type).filter(each -> !RemoteTypes.isOfJdk(each))
+        .flatMap(each -> UsedMembers.byMethod(each).stream())
+        .filter(body -> body.method().startsWith("$deserializeLambda$")).flatMap(body -> body.lambdas().stream())
+        .map(use -> use.member().split("\\.", 2)).filter(parts -> lineage.contains(parts[0])).map(parts -> parts[1])
+        .collect(Collectors.toSet());
+    return method -> referred.contains(method.getName()
+        + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString());
   }
 
   static boolean uses(Class<?> user, Class<?> used) {

@@ -32,6 +32,9 @@ public final class Dependencies {
       "org.springframework.aop.SpringProxy", "io.micrometer.core.instrument.Meter",
       "io.micrometer.core.instrument.MeterRegistry", "io.opentelemetry.api.trace.Tracer",
       "io.holdfast.client.SharedObjects", "io.holdfast.host.Host");
+  /** What a key has of its host. None of these holds data in the heap, or changes the fields outside a call. */
+  private static final Set<String> HANDLES = Set.of("io.holdfast.actor.Self", "io.holdfast.actor.EntryRange",
+      "io.holdfast.actor.Entries", "io.holdfast.actor.BlockingRange", "io.holdfast.actor.BlockingEntries");
   private static final List<String> PACKAGES = List.of("io.holdfast.client.blocking.", "io.holdfast.types.Shared");
   /** These would match, but hold data, which must not be left out in silence. */
   private static final Set<String> DATA = Set.of("java.io.ByteArrayOutputStream", "java.io.ByteArrayInputStream",
@@ -64,7 +67,7 @@ public final class Dependencies {
 
   /** Whether a dependency of this class may be data as well: a format, a value of Vert.x, or the user's subclass. */
   static boolean mayHoldData(Class<?> type, StoredClasses classes) {
-    if (Proxy.isProxyClass(type) || type.isAnonymousClass() || type.isHidden()) {
+    if (Proxy.isProxyClass(type) || type.isAnonymousClass() || type.isHidden() || isHandle(type)) {
       return false;
     }
     List<Class<?>> ofVertx = PlainClass.supertypes(type).filter(Dependencies::isOfVertx).toList();
@@ -74,13 +77,17 @@ public final class Dependencies {
         || !ofVertx.isEmpty() && !isClient;
   }
 
+  static boolean isHandle(Class<?> type) {
+    return HANDLES.contains(type.getName());
+  }
+
   private static boolean isOfVertx(Class<?> type) {
     return type.isInterface() && type.getName().startsWith("io.vertx.") && !NEUTRAL.contains(type.getName());
   }
 
   private static boolean isListed(Class<?> type) {
     String name = type.getName();
-    return TYPES.contains(name) || PACKAGES.stream().anyMatch(name::startsWith)
+    return TYPES.contains(name) || isHandle(type) || PACKAGES.stream().anyMatch(name::startsWith)
         || AutoCloseable.class.isAssignableFrom(type) && RemoteTypes.isOfJdk(type) && !CLOSEABLE.contains(type)
         || isOfVertx(type);
   }

@@ -169,7 +169,9 @@ final class FactoryObjects {
 
   private void give(Visit visit) {
     if (visit.parent != null) {
-      leftOut.add(visit.path);
+      if (visit.object == null || !Dependencies.isHandle(visit.object.getClass())) {
+        leftOut.add(visit.path);
+      }
       visit.parent.given.put(visit.name, visit.object);
     }
     if (visit.object != null && visit.path.length() <= LONGEST_PATH

@@ -2,6 +2,7 @@ package io.holdfast.model.plain;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.Internal;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
@@ -167,6 +168,41 @@ public final class PlainClass {
     return this;
   }
 
+  /**
+   * Adds the methods that only stored calls reach: those that are marked {@link Internal}, and those of the given ones
+   * that are not shared.
+   *
+   * @throws IllegalArgumentException if one of them cannot be called, or is overloaded
+   */
+  public PlainClass withInternal(Predicate<Method> isReferredTo) {
+    Map<String, Method> bySignature = new TreeMap<>(); // an overriding method comes before the one that it overrides
+    supertypes(type).flatMap(each -> Stream.of(each.getDeclaredMethods()))
+        .filter(each -> !each.isSynthetic() && !Modifier.isStatic(each.getModifiers()))
+        .filter(each -> each.isAnnotationPresent(Internal.class) ? each.getAnnotation(Internal.class).value()
+            || !isShared(each) : isReferredTo.test(each) && !isShared(each))
+        .forEach(each -> bySignature.putIfAbsent(Signatures.of(each), each));
+    callable.removeIf(each -> bySignature.containsKey(Signatures.of(each.form().method())));
+    reasons.keySet().removeAll(bySignature.keySet());
+    for (Method method : bySignature.values()) {
+      try {
+        PlainMethod read = formOf(method, true);
+        if (callable.stream().anyMatch(other -> other.form().name().equals(read.form().name()))) {
+          throw new IllegalArgumentException("it is overloaded, and a stored call finds its method by the name alone; "
+              + "give it a name of its own");
+        }
+        callable.add(read);
+      } catch (IllegalArgumentException unfit) {
+        throw MethodForm.refusal(method, unfit.getMessage());
+      }
+    }
+    return this;
+  }
+
+  private boolean isShared(Method method) {
+    return callable.stream().map(each -> each.form().method()).anyMatch(each -> each.getName().equals(method.getName())
+        && parameterClasses(each).equals(parameterClasses(method)));
+  }
+
   /** Leaves out the overload without parameters. */
   private void leaveOutUnlessNamed(String name, String why) {
     leaveOut(each -> each.form().method().getName().equals(name) && each.form().method().getParameterCount() == 0
@@ -263,26 +299,7 @@ public final class PlainClass {
 
   private void read(Method method) {
     try {
-      ResultShape.requireNoCoroutine(method);
-      ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
-      Conversions parameters = new Conversions(Conversions.TypeUse.ANY, this::isRemote);
-      MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
-      boolean takesReferences = parameters.hasReferences()
-          || form.parameters().stream().anyMatch(each -> ReferenceForms.listenerOf(each) != null);
-      requireWorksRemotely(method);
-      if (Stream.of(method.getGenericParameterTypes())
-          .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
-        throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
-      }
-      List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
-          .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
-      MethodForm typed = items.applyTo(form).named(CommonNames.unreserved(form.name()));
-      callable.add(new PlainMethod(callersTypes == null ? typed : callersTypes.applyTo(typed),
-          ExpectedValue.around(handleOf(method, overridden), overridden), shape,
-          overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
-          BlockingCode.isInterruptible(method), mayFillArray(method, shape),
-          reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null,
-          callersTypes));
+      callable.add(formOf(method, false));
       reasons.put(Signatures.of(method), "");
     } catch (IllegalArgumentException unfit) {
       reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());
@@ -290,6 +307,30 @@ public final class PlainClass {
       reasons.putIfAbsent(Signatures.of(method), "it needs a class that is missing (" + missing.getMessage()
           + "); add that to the class path");
     }
+  }
+
+  /** @throws IllegalArgumentException with the reason why it cannot be called */
+  private PlainMethod formOf(Method method, boolean isInternal) {
+    ResultShape.requireNoCoroutine(method);
+    ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
+    Conversions parameters = new Conversions(Conversions.TypeUse.ANY, this::isRemote);
+    MethodForm form = ReferenceForms.of(generic, method, parameters, any -> shape.writer());
+    boolean takesReferences = parameters.hasReferences()
+        || form.parameters().stream().anyMatch(each -> ReferenceForms.listenerOf(each) != null);
+    requireWorksRemotely(method);
+    if (Stream.of(method.getGenericParameterTypes())
+        .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
+      throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
+    }
+    List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
+        .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
+    MethodForm typed = items.applyTo(form).named(CommonNames.unreserved(form.name()));
+    return new PlainMethod(callersTypes == null ? typed : callersTypes.applyTo(typed),
+        ExpectedValue.around(handleOf(method, overridden), overridden), shape,
+        overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
+        BlockingCode.isInterruptible(method), mayFillArray(method, shape),
+        reading.contains(method.getName()), takesReferences, isRemote(shape.awaited().getRawClass()), proxy != null,
+        callersTypes, isInternal);
   }
 
   private void requireWorksRemotely(Method method) {

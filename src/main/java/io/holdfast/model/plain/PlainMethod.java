@@ -31,11 +31,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param returnsReference whether its result is declared as a remote interface
  * @param isBehindProxy whether a framework has generated the class of its object
  * @param callersTypes null unless the type arguments of its class are unknown
+ * @param isInternal whether only messages, reminders and continuations can call it
  */
 @ApiStatus.Internal
 public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
     BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isSaidToRead,
-    boolean takesReferences, boolean returnsReference, boolean isBehindProxy, CallersTypes callersTypes) {
+    boolean takesReferences, boolean returnsReference, boolean isBehindProxy, CallersTypes callersTypes,
+    boolean isInternal) {
   /** The result of a fluent method. The host replaces it with a reference to the object. */
   public static final RefValue ITSELF = new RefValue("$this", "", 0);
 

@@ -16,6 +16,7 @@ public final class KeyedInstance {
   private final Recipe recipe;
   private final StateLayouts layouts;
   private final ReferenceScope scope;
+  private final Object handle;
   private final Object instance;
   private InstanceState state; // null until it has begun
 
@@ -24,11 +25,17 @@ public final class KeyedInstance {
     recipe = ofKey;
     this.layouts = layouts;
     this.scope = scope;
-    instance = recipe.newInstance();
+    handle = recipe.newHandle();
+    instance = recipe.newInstanceWith(handle);
   }
 
   public Object instance() {
     return instance;
+  }
+
+  /** What the factory was given beside the key; null for nothing. */
+  public Object handle() {
+    return handle;
   }
 
   /** Returns the state that the factory has given it. Call either this or {@link #restore}, once. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,7 +39,9 @@ public final class Recipe implements Cloneable {
   private final Class<?> type;
   private final boolean storesFields;
   private Supplier<?> factory;
-  private Function<String, ?> ofKey; // null unless it has an object for each key
+  private KeyFactory keys; // null unless it has an object for each key
+  private String key;
+  private KeyOptions keyOptions = KeyOptions.NONE;
   private Set<String> exposed = Set.of();
   private Set<String> reading = Set.of();
   private FieldChoice fields;
@@ -47,6 +50,9 @@ public final class Recipe implements Cloneable {
   private boolean removesListeners;
   private List<Hook<?>> hooks = List.of();
   private Supplier<Map<String, Object>> beans = Map::of;
+
+  private record KeyFactory(Object code, BiFunction<String, Object, ?> instances, Function<String, ?> handles) {
+  }
 
   private record Hook<T>(Class<T> type, Consumer<? super T> code) {
     void runOn(Object instance) {
@@ -73,20 +79,42 @@ public final class Recipe implements Cloneable {
   }
 
   public static Recipe perKey(String name, Class<?> type, Function<String, ?> factory) {
-    Objects.requireNonNull(factory, "factory");
-    return new Recipe(name, type, () -> factory.apply(TRIAL_KEY), true).with(copy -> {
-      copy.ofKey = factory;
-      copy.fields = FieldChoice.NONE.madeBy(factory);
-    });
+    return perKey(name, type, factory, (key, handle) -> factory.apply(key), null);
+  }
+
+  /**
+   * @param code the user's lambda or object
+   * @param factory gets the key and the handle
+   * @param handles makes the handle for each instance of a key; null if the factory takes none
+   */
+  public static Recipe perKey(String name, Class<?> type, Object code, BiFunction<String, Object, ?> factory,
+      Function<String, ?> handles) {
+    Recipe recipe = new Recipe(name, type, () -> null, true);
+    recipe.keys = new KeyFactory(Objects.requireNonNull(code, "factory"), factory, handles);
+    recipe.fields = FieldChoice.NONE.madeBy(code);
+    return recipe.forKey(TRIAL_KEY);
   }
 
   public boolean isPerKey() {
-    return ofKey != null;
+    return keys != null;
+  }
+
+  /** Whether its factory takes the handle of a key. */
+  public boolean hasHandle() {
+    return keys != null && keys.handles != null;
   }
 
   /** The recipe for the object of one key. */
   public Recipe forKey(String key) {
-    return with(copy -> copy.factory = () -> ofKey.apply(key));
+    return with(copy -> {
+      copy.key = key;
+      copy.factory = () -> keys.instances.apply(key, copy.newHandle());
+    });
+  }
+
+  /** Returns a handle that belongs to no running key yet; null if the factory takes none. */
+  public Object newHandle() {
+    return hasHandle() ? keys.handles.apply(key) : null;
   }
 
   // ---------------------------------------------------------------- options
@@ -176,6 +204,14 @@ public final class Recipe implements Cloneable {
     return with(copy -> copy.removesListeners = true);
   }
 
+  public KeyOptions keyOptions() {
+    return keyOptions;
+  }
+
+  public Recipe withKeyOptions(KeyOptions options) {
+    return with(copy -> copy.keyOptions = options);
+  }
+
   public boolean hasHooks() {
     return !hooks.isEmpty();
   }
@@ -214,9 +250,18 @@ public final class Recipe implements Cloneable {
 
   /** Calls the factory. Throws {@link Failed} if that fails. */
   Object newInstance() {
+    return newInstance(factory);
+  }
+
+  /** The same for a key that is to get this handle. */
+  Object newInstanceWith(Object handle) {
+    return newInstance(() -> keys.instances.apply(key, handle));
+  }
+
+  private Object newInstance(Supplier<?> code) {
     Object instance;
     try {
-      instance = factory.get();
+      instance = code.get();
     } catch (Exception | Error e) { // Future.await throws checked exceptions, too
       throw thrownBy("factory", e);
     }
@@ -284,7 +329,7 @@ public final class Recipe implements Cloneable {
   private final class Factory implements InstanceFactory {
     @Override
     public Object code() {
-      return isPerKey() ? ofKey : factory;
+      return isPerKey() ? keys.code : factory;
     }
 
     @Override

@@ -484,8 +484,8 @@ class PerKeyTest extends HostPerTest {
   @Test
   void theDeploymentRefusesListenersAndTimers() {
     assertTrue(refusalOf(SharedVerticle.perKey("news", News.class, key -> new News())).contains("topic"));
-    assertTrue(refusalOf(SharedVerticle.perKey("a", Ticking.class, key -> new Ticking())).contains("a schedule"));
-    assertTrue(refusalOf(SharedVerticle.perKey("b", Scheduled.class, key -> new Scheduled())).contains("a schedule"));
+    assertTrue(refusalOf(SharedVerticle.perKey("a", Ticking.class, key -> new Ticking())).contains("a reminder"));
+    assertTrue(refusalOf(SharedVerticle.perKey("b", Scheduled.class, key -> new Scheduled())).contains("a reminder"));
     assertTrue(refusalOf(SharedVerticle.perKey("My/News", News.class, key -> new News(), "publish")).contains("name"));
 
     deploy(SharedVerticle.perKey("news", News.class, key -> new News(), "publish"));
@@ -524,7 +524,7 @@ class PerKeyTest extends HostPerTest {
   void aCallMayWaitForATimerButLeavesNoHandlerBehind(ThreadingModel model) {
     deploy(SharedVerticle.perKey("offer", Offer.class, key -> new Offer(vertx)), model);
     assertEquals(Value.of(1), call("offer/1", "after_pause"));
-    assertTrue(failureOf(objects.call("offer/1", "expire")).getMessage().contains("a schedule"));
+    assertTrue(failureOf(objects.call("offer/1", "expire")).getMessage().contains("a reminder"));
     assertTrue(failureOf(objects.call("offer/1", "listen")).getMessage().contains("consumer"));
 
     assertEquals(Value.of(2), call("offer/1", "after_pause"));
