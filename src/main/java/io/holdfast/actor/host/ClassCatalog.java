@@ -42,10 +42,7 @@ final class ClassCatalog {
     directory.answer(DescribeClasses.class, (from, asked) -> Future.succeededFuture(here(asked.types, asked.known)));
   }
 
-  /**
-   * Describes these types, or all if there are none, sorted by type. A host that does not answer soon, or has version
-   * 0.4, adds nothing.
-   */
+  /** Describes these types, or all if there are none, sorted by type. A host that answers too late adds nothing. */
   Future<List<ActorDescription>> describe(List<String> types) {
     if (types.size() > MOST_TYPES) {
       throw new BadArguments("'types' has " + types.size() + " names; ask for at most " + MOST_TYPES + " at a time");
