@@ -278,11 +278,13 @@ class Taker:
         try:
             return self.link.take(self.worker, done, most, wait, self.thread)
         except (managers.RemoteError, ValueError, TypeError) as error:
-            if "ObjectGone" in str(error):
+            is_remote = isinstance(error, managers.RemoteError)
+            said = str(error.args[0] if is_remote else error)  # a RemoteError would add lines of dashes
+            if is_remote and said.startswith("holdfast.ObjectGone:"):
                 raise Gone() from error
             elif not done:
                 raise
-            problem = refused("the call has run, but the host refused its answer: %s" % error)
+            problem = refused("the call has run, but the host refused its answer: %s" % said)
             return self.link.take(self.worker, [each if "unstarted" in each or "lacks" in each
                                                 else dict(id=each["id"], error=problem)
                                                 for each in done], most, wait, self.thread)
@@ -291,7 +293,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.containers"] = 294, r'''
+_MODULES["holdfast_worker.containers"] = 296, r'''
 """Gives a list or dict that a method has returned the operations with which clients use the host's own.
 
 Clients choose their proxy by the name of a type, so they call `length` where the object has `__len__`."""
@@ -337,7 +339,7 @@ def as_method(made: object, operation: str, args: Arguments, named: Dict[str, An
     return method, convert(*args), named
 '''
 
-_MODULES["holdfast_worker.deadlocks"] = 340, r'''
+_MODULES["holdfast_worker.deadlocks"] = 342, r'''
 """Proves that only another call of its object can wake a method.
 
 Code can signal a primitive only if it can reach it. So the proof follows all references from the modules, from the
@@ -503,7 +505,7 @@ def _is_of_call(thing: Any, codes: Set[int], variables: Set[int]) -> bool:
     return kind is contextlib._GeneratorContextManager
 '''
 
-_MODULES["holdfast_worker.dev"] = 506, r'''
+_MODULES["holdfast_worker.dev"] = 508, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -641,7 +643,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 644, r'''
+_MODULES["holdfast_worker.forks"] = 646, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -702,7 +704,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 705, r'''
+_MODULES["holdfast_worker.functions"] = 707, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -825,7 +827,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.garbage"] = 828, r'''
+_MODULES["holdfast_worker.garbage"] = 830, r'''
 """Frees objects that are part of a cycle, as each SQLite connection is. An idle process would never collect them."""
 import gc
 import threading
@@ -852,7 +854,7 @@ class Collector:
             time.sleep(REST_FACTOR * (time.thread_time() - began))
 '''
 
-_MODULES["holdfast_worker.keys"] = 855, r'''
+_MODULES["holdfast_worker.keys"] = 857, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -882,7 +884,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 885, r'''
+_MODULES["holdfast_worker.lending"] = 887, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -953,7 +955,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 956, r'''
+_MODULES["holdfast_worker.links"] = 958, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import contextlib
@@ -1116,7 +1118,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 1119, r'''
+_MODULES["holdfast_worker.objects"] = 1121, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import contextlib
@@ -1380,7 +1382,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1383, r'''
+_MODULES["holdfast_worker.offers"] = 1385, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1464,7 +1466,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1467, r'''
+_MODULES["holdfast_worker.option_files"] = 1469, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1539,7 +1541,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1542, r'''
+_MODULES["holdfast_worker.pickles"] = 1544, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1708,7 +1710,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1711, r'''
+_MODULES["holdfast_worker.pools"] = 1713, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1832,7 +1834,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.proxies"] = 1835, r'''
+_MODULES["holdfast_worker.proxies"] = 1837, r'''
 """The proxies that code in a worker gets. They are the standard library's, because a worker may lack the client.
 
 That library has no hook for how a proxy is rebuilt, connected or compared, so a worker replaces those three parts."""
@@ -1949,7 +1951,7 @@ def _of_type(proxytype: object, token: managers.Token, keywords: dict) -> object
     return made
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1952, r'''
+_MODULES["holdfast_worker.readiness"] = 1954, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import importlib
 import os
@@ -2009,7 +2011,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 2012, r'''
+_MODULES["holdfast_worker.stops"] = 2014, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -2048,7 +2050,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 2051, r'''
+_MODULES["holdfast_worker.supervisor"] = 2053, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -2174,7 +2176,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 2177, r'''
+_MODULES["holdfast_worker.tasks"] = 2179, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -2351,7 +2353,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.threads"] = 2354, r'''
+_MODULES["holdfast_worker.threads"] = 2356, r'''
 """A thread for each caller, as in CPython's manager server. An RLock or a database connection depends on that."""
 # mypy: ignore-errors
 import queue
@@ -2402,7 +2404,7 @@ class CallerThreads:
             del work  # keeps nothing alive while it waits
 '''
 
-_MODULES["holdfast_worker.turns"] = 2405, r'''
+_MODULES["holdfast_worker.turns"] = 2407, r'''
 """Runs the methods of an object one at a time, unless its class is safe for threads or its calls would deadlock."""
 import contextlib
 import logging
@@ -2630,7 +2632,7 @@ class Turns:
                     del self._lines[key]
 '''
 
-_MODULES["holdfast_worker.waits"] = 2633, r'''
+_MODULES["holdfast_worker.waits"] = 2635, r'''
 """Reads from a thread's frames at which primitive it waits. Runs no code of the program, and knows only plain cases."""
 import collections
 import dis
@@ -2757,7 +2759,7 @@ def _imitate(step: dis.Instruction, stack: List[Expression]) -> None:
         stack.clear()
 '''
 
-_MODULES["holdfast_worker.backoff"] = 2760, r'''
+_MODULES["holdfast_worker.backoff"] = 2762, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

@@ -60,11 +60,13 @@ class Taker:
         try:
             return self.link.take(self.worker, done, most, wait, self.thread)
         except (managers.RemoteError, ValueError, TypeError) as error:
-            if "ObjectGone" in str(error):
+            is_remote = isinstance(error, managers.RemoteError)
+            said = str(error.args[0] if is_remote else error)  # a RemoteError would add lines of dashes
+            if is_remote and said.startswith("holdfast.ObjectGone:"):
                 raise Gone() from error
             elif not done:
                 raise
-            problem = refused("the call has run, but the host refused its answer: %s" % error)
+            problem = refused("the call has run, but the host refused its answer: %s" % said)
             return self.link.take(self.worker, [each if "unstarted" in each or "lacks" in each
                                                 else dict(id=each["id"], error=problem)
                                                 for each in done], most, wait, self.thread)
