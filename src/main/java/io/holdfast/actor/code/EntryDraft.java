@@ -160,7 +160,7 @@ public final class EntryDraft {
   }
 
   /** No slot may be {@link #unknown}. */
-  void addFacts(List<ActorFact> facts, long version, LongSupplier newSpace, boolean notesVersions) {
+  void addFacts(List<ActorFact> facts, long version, LongSupplier newSpace) {
     List<Value> removed = new ArrayList<>();
     List<List<Value>> put = new ArrayList<>(changed.size());
     long bytes = stored == null ? 0 : stored.bytes();
@@ -178,7 +178,7 @@ public final class EntryDraft {
       long space = stored == null ? newSpace.getAsLong() : stored.space();
       facts.add(new EntriesCounted(name, space, hasTextKeys, version, size(), bytes));
       facts.add(new EntriesWritten(space, version, removed, put));
-      if (notesVersions && stored != null && stored.version() != version && size() > put.size()) {
+      if (stored != null && stored.version() != version && size() > put.size()) {
         facts.add(new EntriesMixed(name, true));
       }
     }

@@ -413,8 +413,7 @@ public final class EntryEffects {
     List<ActorFact> facts = new ArrayList<>(2 * drafts.size());
     int names = isDeleted ? 0 : home.data().entries().size();
     for (EntryDraft draft : drafts.values()) {
-      draft.addFacts(facts, storedVersion, home::newToken,
-          home.journal().protocol() >= ActorFact.PROTOCOL_OF_MIGRATIONS);
+      draft.addFacts(facts, storedVersion, home::newToken);
       names += (draft.size() > 0 ? 1 : 0) - (stored(draft.name) == null ? 0 : 1);
     }
     if (names > MOST_NAMES) {
