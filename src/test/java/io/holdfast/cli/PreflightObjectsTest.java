@@ -93,6 +93,16 @@ class PreflightObjectsTest {
     private static int nextId;
   }
 
+  public static class Doubtful extends Renamed {
+    private static int nextId;
+    private final transient List<String> taken = new ArrayList<>();
+    private final Employee deputy;
+
+    Doubtful(Employee deputy) {
+      this.deputy = deputy;
+    }
+  }
+
   public static class Unstorable {
     private final List<Object> notes = new ArrayList<>(List.of(new StringWriter()));
   }
@@ -206,6 +216,16 @@ class PreflightObjectsTest {
             "feed: no stored values were found", "order: 1 state and 1 reminder fit")
         .anyMatch(line -> line.startsWith("bank: ")).noneMatch(line -> line.startsWith("plain"));
     assertThat(await(host.objects.call("bob", "facts"))).isEqualTo(before);
+  }
+
+  @Test
+  void oneRunListsAllFieldsThatNeedADeclaration() throws Exception {
+    Employee handed = new Employee();
+    Ended ended = preflight(vertx -> List.of(
+        SharedVerticle.durable("bob", Doubtful.class, () -> new Doubtful(handed))));
+
+    assertThat(ended.code()).as("%s", ended).isEqualTo(1);
+    assertThat(ended.text()).contains("field nextId ", "field taken ", "field deputy ", "retired(\"salary\")");
   }
 
   @Test

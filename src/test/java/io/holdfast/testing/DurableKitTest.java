@@ -108,6 +108,30 @@ class DurableKitTest {
             "drawer(): a host refuses it: 'desk' is durable", "has no field 'indx'");
   }
 
+  public static class Doubtful {
+    static int next;
+    final Catalog catalog;
+    final transient List<String> taken = new ArrayList<>();
+
+    Doubtful(Catalog catalog) {
+      this.catalog = catalog;
+    }
+
+    public int count() {
+      return taken.size();
+    }
+  }
+
+  @Test
+  void oneFailureListsAllFieldsThatNeedADeclaration() {
+    DurableKit kit = DurableKit.of(vertx -> {
+      Catalog handed = new Catalog();
+      return SharedVerticle.durable("doubtful", Doubtful.class, () -> new Doubtful(handed));
+    });
+    assertThatThrownBy(kit.call("count")::verify).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("field next ", "field catalog ", "field taken ");
+  }
+
   public static class Wallet {
     final transient Vertx vertx;
     Object note;
