@@ -277,7 +277,7 @@ abstract sealed class HostInternals permits Host {
   static String typeNameOf(Class<?> plain) {
     Class<?> written = FrameworkProxy.writtenType(plain);
     String name = written.isAnonymousClass() ? "plain" : Names.snakeCase(written.getSimpleName());
-    // Clients choose a proxy by this name, and released ones never took a generated class for a built-in type.
+    // Clients choose a proxy by this name, and must not take a generated class for a built-in type.
     return written != plain && BuiltInTypes.all().stream().anyMatch(each -> each.name().equals(name))
         ? "plain_" + name : name;
   }

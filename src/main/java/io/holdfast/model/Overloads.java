@@ -37,7 +37,7 @@ final class Overloads<T> {
   /** A candidate, with the type of parameter that each argument would get, and its distance from that. */
   private record Match<T>(Candidate<T> candidate, boolean gathers, Class<?>[] types, int[] distances) {
     boolean beats(Match<T> other) {
-      if (candidate.takesReferences != other.candidate.takesReferences) { // released calls keep their overloads
+      if (candidate.takesReferences != other.candidate.takesReferences) { // values come first
         return other.candidate.takesReferences;
       }
       return gathers == other.gathers ? isAsGoodAs(other) && !other.isAsGoodAs(this) : other.gathers;

@@ -59,7 +59,7 @@ class TokenCommandsTest {
   }
 
   @Test
-  void revokingAllLeavesAFileThatOlderHostsRead() throws Exception {
+  void revokingAllTokensRestoresTheFile() throws Exception {
     String before = Files.readString(file);
     String first = users(0, "token", "ana", "--name", "first").out().get(0);
     String second = users(0, "token", "ana").out().get(0);

@@ -86,7 +86,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class ActorTable implements ServedTable {
-  private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // users configure it
   private static final int NAMES_AT_ONCE = 1_024;
   /** Each of these actors holds a page of its answers. */
   private static final int ERASED_AT_ONCE = 64;

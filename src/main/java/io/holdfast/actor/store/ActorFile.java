@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class ActorFile {
-  private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorFile"); // its released name
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorFile"); // users configure it
   private static final HexFormat HEX = HexFormat.of();
   /** Ends a name in a key. No name has it, and it comes before all that names have. */
   private static final char END = '\0';

@@ -24,8 +24,7 @@ import java.util.function.BiFunction;
  * Serves all private hosts of one Python program in this JVM. The other side is {@code private_jvm.py}.
  *
  * <p>The program runs {@code serve --end-with-input} for its first host, and names that host's directory in
- * {@link #VARIABLE}. Earlier versions ignore the variable, and serve only that host. Each line of standard input is a
- * request in JSON:
+ * {@link #VARIABLE}. Each line of standard input is a request in JSON:
  *
  * <ul>
  *   <li>{@code {"do": "start", "directory": …, "key": …}} starts another host with the same options;

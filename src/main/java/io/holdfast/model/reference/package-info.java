@@ -7,6 +7,6 @@
  * lets the host try an overload or check a copy.
  *
  * <p><b>Values come first.</b> A method is read with references only if it cannot be read without them, and such an
- * overload loses against any other that fits. So released classes keep their overloads, and stay simple or not.
+ * overload loses against any other that fits. So an argument is copied wherever a copy will do.
  */
 package io.holdfast.model.reference;

@@ -256,7 +256,7 @@ public final class Decoder extends Walk {
   }
 
   /**
-   * Python stores a duration as microseconds, and released scripts write it so. But whoever types 30 or 3600 means
+   * Python stores a duration as microseconds, and scripts may write it so. But whoever types 30 or 3600 means
    * another unit.
    */
   private Value counted(Value count, Type type, Place at, boolean needsUnit) {

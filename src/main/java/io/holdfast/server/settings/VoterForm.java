@@ -7,7 +7,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The short settings of a voter: {@code HostVerticle.voter}, or a verticle's config that leaves out the address or the
- * secret. Released versions refuse such a config, so it can have other defaults than a complete one.
+ * secret. Such a config has its own defaults: for example, a listener is off unless it is given.
  */
 @ApiStatus.Internal
 public final class VoterForm {
