@@ -9,7 +9,11 @@ from .data.shapes import MISSING, Record
 from .paths import declared_at, problem_of
 
 MOST = 32  # the limit of a host
-FALSE_CLAIM = "keep its value, or remove it from unchanged_fields"  # hosts and kits know the error by this text
+FALSE_CLAIM = "keep its value, or remove it from unchanged_fields"  # the bridge protocol prescribes these words
+
+
+class FalseClaim(TypeError):
+    """A conversion has changed a field that its class declares as unchanged."""
 
 
 def unchanged_in(owner: str, given: Any) -> Dict[str, int]:
@@ -42,7 +46,7 @@ def require_kept(kind: Any, parts: Dict[str, Any], converted: Dict[str, Any]) ->
     for path, before in parts.items():
         after = _part(converted, path)
         if repr(before) != repr(after) and _meaning(kind, path, before) != _meaning(kind, path, after):
-            raise TypeError("the conversion changes '%s'; %s" % (path, FALSE_CLAIM))
+            raise FalseClaim("the conversion changes '%s'; %s" % (path, FALSE_CLAIM))
 
 
 def _part(data: Any, path: str) -> Any:

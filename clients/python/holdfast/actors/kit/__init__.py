@@ -32,7 +32,7 @@ from ..entries.entry_drafts import EntryEffects
 from ..own_errors import attributes_of
 from ..states import changed, instance
 from ..tasks import Task
-from ..unchanged import FALSE_CLAIM
+from ..unchanged import FalseClaim
 from . import kit_migration, kit_results
 from .kit_answers import DEEPEST, KitAnswers, is_too_deep
 from .kit_conditions import Candidate
@@ -155,7 +155,7 @@ class ActorKit(Generic[A]):
         try:
             candidates = [Candidate(each, instance(reader, each, schemas)) for each in stored]
         except TypeError as unfit:
-            if FALSE_CLAIM in str(unfit):
+            if unfit.__cause__ and isinstance(unfit.__cause__.__cause__, FalseClaim):
                 raise Unavailable("the search needs %s" % unfit.__cause__) from unfit
             raise
         return answer_of(kind, getattr(self._searches, operation)(reader, candidates, *args), schemas)

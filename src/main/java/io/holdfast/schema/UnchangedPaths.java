@@ -64,7 +64,10 @@ public final class UnchangedPaths {
     return since(column) <= version && IndexSchema.areAlike(column, earlier);
   }
 
-  /** Whether a conversion has failed because of a false claim. Workers report only the text of an error. */
+  /**
+   * Whether a conversion has failed because of a false claim. Workers and hosts of 0.9 report only the text of an
+   * error, so the bridge protocol prescribes these words.
+   */
   public static boolean isBroken(String error) {
     return error.contains(ADVICE);
   }
