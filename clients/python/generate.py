@@ -34,7 +34,6 @@ SHAPES = {  # the dicts that operations return
 }
 TIMES = {"at.time_ms": ("Time", "moment_ms"), "since_ms": ("Time", "past_ms"),  # these are not plain durations
          "every_ms": ("Span", "interval_ms")}
-LATER = {"time_limit_ms", "skip_lost", "by_key"}  # last parameters that the hosts of an earlier version lack
 KINDS = {"value": "Any", "integer": "int", "float": "float", "bool": "bool", "text": "str", "bytes": "bytes",
          "null": "None", "list": "List[Any]", "dict": "Dict[Any, Any]", "tuple": "Tuple[Any, ...]", "set": "Set[Any]",
          "wait": "Optional[float]", "iterable": "Iterable[Any]"}
@@ -93,7 +92,6 @@ class Parameter:
         if self.is_time:
             self.type = "Optional[%s]" % taken if "Optional" in self.type else taken
         self.argument = "%s(%s)" % (convert, self.name) if self.is_time else self.name
-        self.is_optional = name in LATER
         self.default = None
         if "default" in described:
             value = described["default"]
@@ -134,9 +132,6 @@ def method(operation, result, name):
     lines = textwrap.wrap('"""%s"""' % doc, WIDTH - 8, break_long_words=False)
     yield from ("        " + line for line in lines)
     arguments = "".join(", " + each.argument for each in parameters)
-    if parameters and parameters[-1].is_optional:
-        arguments = "%s, *if_given(%s)" % ("".join(", " + each.argument for each in parameters[:-1]),
-                                           parameters[-1].argument)
     opening, closing = ("from_ms(self._call(", "))") if returns_time(operation) else ("self._call(", ")")
     yield from wrapped("        return " + opening, '"%s"%s' % (operation["name"], arguments), closing)
     yield ""
@@ -210,7 +205,7 @@ def written(types, awaitable):
         yield "from .aio_proxy import Answer, Proxy"
     else:
         yield "from .proxy import Proxy"
-    yield "from .options import changes, if_given"
+    yield "from .options import changes"
     hold = "" if awaitable else "Hold, "
     yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
     yield "                      QueuedJob, ScheduledJob)"

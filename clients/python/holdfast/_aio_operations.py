@@ -4,7 +4,7 @@ from typing import Any, Dict, Generic, Iterable, List, Optional, Set, Tuple, Typ
 
 from .aio_holds import Held
 from .aio_proxy import Answer, Proxy
-from .options import changes, if_given
+from .options import changes
 from .results import (Attempt, Created, DeadLetter, Delivery, MessageRange, Messages, ObjectCall,
                       QueuedJob, ScheduledJob)
 from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms, past_ms
@@ -61,7 +61,7 @@ class ObjectOperations(Proxy):
         list of facts that gives the object's state after fact 'number'. It is null when the state is too large or the
         class has none; then read it with the type's own operations. With by_key, a dict returns only the facts that
         change entries, as set, removed or expired with the parts {keys, values}, and a gap has no state."""
-        return self._call("facts", from_, most, in_ms(timeout), *if_given(by_key))
+        return self._call("facts", from_, most, in_ms(timeout), by_key)
 
     def never_expire(self) -> Answer[bool]:
         """Removes the expiry. Returns true if one was set."""
@@ -2047,13 +2047,13 @@ class ScheduleOperations(ObjectOperations):
     def after(self, name: str, delay: Time, call: ObjectCall, time_limit: Optional[Time] = None) -> Answer[bool]:
         """Makes the call once, delay from now, at most 10 years. Returns false and changes nothing if a job with this
         name waits to make the same call once. If that job runs now, the new one runs after it. Otherwise as at."""
-        return self._call("after", name, in_ms(delay), call, *if_given(in_ms(time_limit)))
+        return self._call("after", name, in_ms(delay), call, in_ms(time_limit))
 
     def at(self, name: str, time: Time, call: ObjectCall, time_limit: Optional[Time] = None) -> Answer[bool]:
         """Makes the call once, at a time in seconds since 1970; at once if that has passed. The job is forgotten when
         it has succeeded. If it fails, it stays with the error until it is removed or planned again. Returns false and
         changes nothing if the same job waits already; another job with this name is replaced."""
-        return self._call("at", name, moment_ms(time), call, *if_given(in_ms(time_limit)))
+        return self._call("at", name, moment_ms(time), call, in_ms(time_limit))
 
     def cron(self, name: str, expression: str, call: ObjectCall, zone: str = 'UTC',
              missed: str = 'once', time_limit: Optional[Time] = None) -> Answer[bool]:
@@ -2063,14 +2063,14 @@ class ScheduleOperations(ObjectOperations):
         match, as in node-cron. The zone is one such as Europe/Berlin. If a change of the clocks skips a time, the job
         runs when they change; a time that comes twice counts once. But if the hour begins with *, the job goes on as if
         the clocks had not changed. Otherwise as every."""
-        return self._call("cron", name, expression, call, zone, missed, *if_given(in_ms(time_limit)))
+        return self._call("cron", name, expression, call, zone, missed, in_ms(time_limit))
 
     def every(self, name: str, every: Span, call: ObjectCall, missed: str = 'once',
               time_limit: Optional[Time] = None) -> Answer[bool]:
         """Makes the call again and again, at an interval of 100 ms to 10 years that begins now. If runs were missed,
         the job runs once for all of them, with missed=all once for each, and with missed=skip not before its next time.
         Returns false and changes nothing if the same job exists already; another job with this name is replaced."""
-        return self._call("every", name, interval_ms(every), call, missed, *if_given(in_ms(time_limit)))
+        return self._call("every", name, interval_ms(every), call, missed, in_ms(time_limit))
 
     def job(self, name: str) -> Answer[ScheduledJob]:
         """Returns a job: its call, when it runs, the times of its next and its last run, whether it runs now, how often
@@ -2304,7 +2304,7 @@ class TopicOperations(ObjectOperations, Generic[V]):
         moves it, so messages that a reader did not finish are read again. Fails with KeyError if there is no such
         subscription, and with Gap if the message at its position was dropped. With skip_lost it then begins at the
         oldest message that is kept."""
-        return self._call("next", name, most, in_ms(timeout), *if_given(skip_lost))
+        return self._call("next", name, most, in_ms(timeout), skip_lost)
 
     def publish(self, message: V) -> Answer[int]:
         """Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
@@ -2327,14 +2327,14 @@ class TopicOperations(ObjectOperations, Generic[V]):
         wait ends first. Returns at most 10,000, and fewer if they are large. Fails with Gap if the message was dropped
         already, and with BadArguments for a number after the next one to be published. With skip_lost it begins at the
         oldest message that is kept instead of failing with Gap; 'first' shows how many were lost."""
-        return self._call("read", from_, most, in_ms(timeout), *if_given(skip_lost))
+        return self._call("read", from_, most, in_ms(timeout), skip_lost)
 
     def subscribe(self, name: str, from_: Optional[int] = None, skip_lost: Optional[bool] = None) -> Answer[int]:
         """Creates a subscription that reads from this message number on, or from the next message if from is null.
         Returns the number. An existing subscription stays where it is. A name has 1 to 255 characters. Fails with
         TooLarge above 10,000 subscriptions, and with Gap if the message was dropped already. With skip_lost it then
         begins at the oldest message that is kept."""
-        return self._call("subscribe", name, from_, *if_given(skip_lost))
+        return self._call("subscribe", name, from_, skip_lost)
 
     def subscriptions(self) -> Answer[Dict[Any, Any]]:
         """Returns the subscriptions by name, oldest first, each with the number that it reads next."""

@@ -19,7 +19,6 @@ from .equality import key_in
 from .errors import HoldfastError, NotOwner
 from .holders import Claim
 from .listeners import Outgoing, may_pass_listener
-from .options import if_given
 from .protocol import Call
 from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
@@ -444,7 +443,7 @@ class Topic(operations.TopicOperations[V]):
         that it has not read; with `skip_lost=True` it goes on with the oldest that is kept."""
         await self._call("subscribe", name)
         while True:
-            page = await self._call("next", name, 100, in_ms(timeout), *if_given(skip_lost or None))
+            page = await self._call("next", name, 100, in_ms(timeout), skip_lost or None)
             if not page["messages"]:
                 return
             for number, message in enumerate(page["messages"], page["first"]):

@@ -1,5 +1,5 @@
 """The options of objects, as the host takes them."""
-from typing import Any, Collection, Dict, Mapping, Optional, Tuple
+from typing import Any, Collection, Dict, Mapping, Optional
 
 from .times import Time, in_ms
 
@@ -7,11 +7,6 @@ from .times import Time, in_ms
 def given(**options: Any) -> Dict[str, Any]:
     """Those that are not None. The host compares only these with the options of an object that exists."""
     return {name: value for name, value in options.items() if value is not None}
-
-
-def if_given(argument: Any) -> Tuple[Any, ...]:
-    """A last argument, unless it is None: while a cluster is upgraded, its leader may not know the parameter."""
-    return () if argument is None else (argument,)
 
 
 def lifetime(ttl: Optional[Time], idle_ttl: Optional[Time]) -> Dict[str, Any]:

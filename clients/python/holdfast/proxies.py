@@ -21,7 +21,6 @@ from .dict_changes import DictChange, DictListening
 from .errors import HoldfastError, NoSuchOperation
 from .listeners import Outgoing, finish, may_pass_listener
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
-from .options import if_given
 from .outages import tell
 from .proxy import Proxy, classes
 from .times import Span, Time, in_ms, wait_of
@@ -499,7 +498,7 @@ class Topic(operations.TopicOperations[V]):
         that it has not read; with `skip_lost=True` it goes on with the oldest that is kept."""
         at = self._call("subscribe", name)
         while True:
-            page = self._call("next", name, 100, in_ms(timeout), *if_given(skip_lost or None))
+            page = self._call("next", name, 100, in_ms(timeout), skip_lost or None)
             if not page["messages"]:
                 return
             for number, message in enumerate(page["messages"], page["first"]):
