@@ -53,7 +53,7 @@ class Lanes {
   /** Takes the limits of a handshake. */
   grant({ calls, spare_calls: spareCalls }) {
     this.#mostCalls = calls - 1; // beyond its limit the host would not read a cancel
-    this.#spareCalls = Number.isSafeInteger(spareCalls) ? spareCalls : 0;
+    this.#spareCalls = spareCalls;
   }
 
   /**

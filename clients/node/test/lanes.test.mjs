@@ -70,8 +70,8 @@ test('a call that ends while it waits is never sent, and a late one has its rema
   assert.ok(sent.timeout <= 59_000);
 });
 
-test('objects take turns at the spare calls, of which an older host has none', () => {
-  for (const [spare, expected] of [[undefined, ''], [6, 'ababab'], [512, 'ab'.repeat(64)]]) {
+test('objects take turns at the spare calls', () => {
+  for (const [spare, expected] of [[0, ''], [6, 'ababab'], [512, 'ab'.repeat(64)]]) {
     const lanes = new Lanes();
     lanes.grant({ calls: LIMIT + 1, spare_calls: spare });
     for (const name of 'sab') add(lanes, name, 2 * LIMIT);

@@ -75,7 +75,8 @@ export class ScriptedHost {
         socket.cork();
         connection.answer(frame, {
           proof, session: 's', secret: challenge.toString('base64'), lease: frame.body.lease,
-          resumed: resumes && frame.body.resume !== undefined, cluster: false, frame: 1 << 20, calls: 4_096, ...limits,
+          resumed: resumes && frame.body.resume !== undefined, cluster: false, frame: 1 << 20, calls: 4_096,
+          spare_calls: 0, ...limits,
         });
         this.welcomed(connection);
         socket.uncork();

@@ -519,7 +519,7 @@ class Session:
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_bytes = welcome["frame"]
-        self.lanes.grant(welcome["calls"], int(welcome.get("spare_calls") or 0))
+        self.lanes.grant(welcome["calls"], welcome["spare_calls"])
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
         return resumed
 

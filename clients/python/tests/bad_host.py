@@ -69,7 +69,7 @@ class BadHost:
             return {"challenge": base64.b64encode(challenge).decode(), "protocol": 1, "server": "bad"}
         return {"proof": proof(b"holdfast server 1", challenge, base64.b64decode(body["nonce"])), "session": "s",
                 "secret": base64.b64encode(b"s" * 32).decode(), "lease": 1000, "resumed": "resume" in body,
-                "cluster": False, "frame": 1 << 24, "calls": 4096}
+                "cluster": False, "frame": 1 << 24, "calls": 4096, "spare_calls": 512}
 
     def close(self):
         with contextlib.suppress(OSError):

@@ -20,8 +20,7 @@ class NarrowHost(ScriptedHost):
     spare_calls = 70
 
     def welcome(self, body: Dict[str, Any]) -> Dict[str, Any]:
-        spare = {"spare_calls": self.spare_calls} if self.spare_calls else {}
-        return {**super().welcome(body), "calls": LIMIT + 8, **spare}
+        return {**super().welcome(body), "calls": LIMIT + 8, "spare_calls": self.spare_calls}
 
     def several(self, count: int, op: str) -> List[Any]:
         return [self.next(op) for _ in range(count)]
@@ -66,7 +65,7 @@ class TasksTest(unittest.IsolatedAsyncioTestCase):
         calls = [[self.post(name, name) for _ in range(80)] for name in "ab"]
         self.assertEqual([64, 6], [sum(call.sent > 0 for call in each) for each in calls])
 
-    async def test_an_older_host_gets_no_spare_calls_and_the_oldest_first(self) -> None:
+    async def test_without_spare_calls_the_oldest_call_goes_first(self) -> None:
         self.host.spare_calls = 0
         flood = await self.flood()
         self.post("slow", "first")

@@ -111,7 +111,7 @@ final class ScriptedHost {
       connection.answer(frame, proof(frame)
           .put("session", "s").put("secret", BASE64.encodeToString(CHALLENGE)).put("lease", body.getLong("lease"))
           .put("resumed", body.getJsonObject("resume") != null).put("cluster", false).put("frame", 1 << 20)
-          .put("calls", 4_096).mergeIn(welcome));
+          .put("calls", 4_096).put("spare_calls", 0).mergeIn(welcome));
     } else {
       heard.add(frame);
       script.accept(frame, connection);

@@ -19,12 +19,12 @@ import org.jetbrains.annotations.ApiStatus;
 public record Welcome(String session, byte[] secret, long leaseMs, boolean isResumed, boolean isInCluster,
     Optional<String> node, long mostCalls, long spareCalls) {
 
-  /** @throws IllegalArgumentException if the session or its secret is missing */
+  /** @throws IllegalArgumentException if the session, its secret or the number of spare calls is missing */
   public static Welcome of(DictValue answer) {
     return new Welcome(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0),
         isSet(answer, "resumed"), isSet(answer, "cluster"),
         answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty(),
-        integer(answer, "calls", Long.MAX_VALUE), integer(answer, "spare_calls", 0));
+        integer(answer, "calls", Long.MAX_VALUE), integer(answer, "spare_calls"));
   }
 
   private static boolean isSet(DictValue dict, String key) {
@@ -34,6 +34,13 @@ public record Welcome(String session, byte[] secret, long leaseMs, boolean isRes
   private static String text(DictValue dict, String key) {
     if (dict.get(key) instanceof StringValue text) {
       return text.value();
+    }
+    throw new IllegalArgumentException("\"" + key + "\" is missing");
+  }
+
+  private static long integer(DictValue dict, String key) {
+    if (dict.get(key) instanceof IntValue number) {
+      return number.value();
     }
     throw new IllegalArgumentException("\"" + key + "\" is missing");
   }

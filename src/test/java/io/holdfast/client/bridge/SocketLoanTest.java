@@ -29,7 +29,8 @@ class SocketLoanTest {
   private int wakeUps;
 
   private void lend(Socket socket) {
-    loan = new SocketLoan(socket, 1_000, Welcome.of(DictValue.of("session", "s", "secret", "")), 7, () -> wakeUps++);
+    Welcome welcome = Welcome.of(DictValue.of("session", "s", "secret", "", "spare_calls", 0));
+    loan = new SocketLoan(socket, 1_000, welcome, 7, () -> wakeUps++);
   }
 
   private static Call call(String session, String argument) {
