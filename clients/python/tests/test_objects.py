@@ -281,6 +281,15 @@ class ObjectsTest(unittest.TestCase):
         outer["all"] = self.m.list(inner)
         self.assertEqual([1, 2], outer["all"][:])
 
+    def test_a_durable_dict_refuses_a_list_without_a_name(self):
+        name = "carts-%d" % random.randrange(1 << 60)
+        carts = self.m.named(name).dict()
+        with self.assertRaisesRegex(holdfast.BadArguments, "a reference to an object without a name"):
+            carts["ann"] = self.m.list()
+        self.assertEqual({}, carts.copy())
+        carts["ann"], carts["bob"] = [], self.m.named(name + "-bob").list([1])
+        self.assertEqual(([], [1]), (carts["ann"], carts["bob"][:]))
+
     def test_names(self):
         name = "ages-%d" % random.randrange(1 << 60)
         ages = self.m.named(name).dict(ann=41)
