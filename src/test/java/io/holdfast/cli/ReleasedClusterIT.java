@@ -48,12 +48,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
-@ReleaseTest
 @StartsCluster
 @Tag("lane:rescues") @Tag("journal") @Tag("host/network")
 class ReleasedClusterIT {
@@ -73,10 +73,21 @@ class ReleasedClusterIT {
     await(Future.join(started.stream().map(Vertx::close).toList()), "the end of the cluster");
   }
 
+  /** This is the latest cluster that can be upgraded only with a full stop. */
+  @Test
+  void threeHostsOpenAClusterOfAnEarlierLogProtocol() throws Exception {
+    open(Release.V0_8);
+  }
+
   /** That is an upgrade with a full stop. */
+  @ReleaseTest
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_FIRST")
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"V0_1_FIRST", "V0_8"})
   void threeHostsOpenWhatThreeOfAReleaseHaveStored(Release version) throws Exception {
+    open(version);
+  }
+
+  private void open(Release version) throws Exception {
     URL programs = Release.LATEST.file("programs.jar").toUri().toURL();
     try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {
       open(version, released);
