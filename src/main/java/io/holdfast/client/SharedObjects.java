@@ -130,6 +130,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   private final HostOperations host;
   private final StateClient states;
   private final HostOperations finder; // its Futures need no context, whose thread may be waiting for them
+  private final NameFinder names;
   private final ReceivedReferences received;
   private final ListenerFeeds listeners;
   private final HeldCalls heldByName = new HeldCalls();
@@ -146,6 +147,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
     host = (HostOperations) proxy(HOST_MODEL, hostReference);
     finder = ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT).newProxy();
+    names = new NameFinder(finder::find);
     states = new StateClient(vertx, calls, host);
   }
 
@@ -337,7 +339,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   Reference named(String name) {
     given(name);
-    return Reference.byName(name, new NameSearch(calls.replacements, () -> finder.find(name)));
+    return Reference.byName(name, new NameSearch(calls.replacements, () -> names.find(name)));
   }
 
   /** A typed proxy for the object that a reference means, and never for another one of the same name. */
