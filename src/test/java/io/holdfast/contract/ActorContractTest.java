@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the cases of {@code clients/contract/actors} on all four targets. {@code -Dholdfast.cases=REGEX} selects some
+ * Runs the cases of {@code clients/contract/actors} on all five targets. {@code -Dholdfast.cases=REGEX} selects some
  * by their titles, such as {@code java kit, tasks: …}.
  */
 @LongTest
@@ -58,7 +58,7 @@ class ActorContractTest {
         for (String target : ActorCase.TARGETS) {
           String title = target + ", " + file.getFileName().toString().replace(".json", ": ") + each.name();
           if (file.endsWith("large.json") == large && each.runsOn(target) && title.matches(selected)) {
-            tests.add(begin(title, each, target));
+            tests.add(begin(title, each.on(target), target));
           }
         }
       }
@@ -78,6 +78,7 @@ class ActorContractTest {
   private ActorTarget open(String target, String actor) {
     return switch (target) {
       case "java host" -> new HostTarget(actor, null);
+      case "java keys" -> new HostTarget(actor, null, true);
       case "python worker" -> new HostTarget(actor, python());
       case "java kit" -> new JavaKitTarget(actor);
       default -> new PythonKitTarget(actor, python());

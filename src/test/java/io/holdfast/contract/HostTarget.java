@@ -30,6 +30,7 @@ final class HostTarget implements ActorTarget {
   private static final int MOST_POLLS = 40_000 / LONGEST_PAUSE_MS;
 
   private final String actor;
+  private final boolean asKeys;
   private final KeepingJournal journal = new KeepingJournal(); // one on disk takes a second to start
   private final PuppetProcess worker; // null if the code is in the host
   private final PuppetTasks tasks = new PuppetTasks();
@@ -38,14 +39,22 @@ final class HostTarget implements ActorTarget {
   private SharedObjects objects;
 
   HostTarget(String actor, PuppetProcess worker) {
+    this(actor, worker, false);
+  }
+
+  /** @param asKeys whether the code in the host is a plain class, in place of an actor's */
+  HostTarget(String actor, PuppetProcess worker, boolean asKeys) {
     this.actor = actor;
+    this.asKeys = asKeys;
     this.worker = worker;
     start(1);
   }
 
   private void start(int version) {
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
-    if (worker == null) {
+    if (asKeys) {
+      PuppetKey.deployments(version, tasks).forEach(each -> await(vertx.deployVerticle(each)));
+    } else if (worker == null) {
       await(vertx.deployVerticle(PuppetActor.classes(version, tasks)));
     }
     host = await(Host.start(vertx, new HostOptions().setJournal(journal)));

@@ -65,8 +65,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
   }
 
   public Future<Object> then(Object result, List<Object> actions) {
-    state().notes().add("then " + (result instanceof String text && text.length() > LONGEST_NOTED_RESULT
-        ? text.length() + " characters" : result));
+    state().notes().add(noteOf(result));
     return run(actions);
   }
 
@@ -90,8 +89,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
       case "get" -> entriesOf(action).get(action.value(2));
       case "size" -> entriesOf(action).size();
       case "append" -> entriesOf(action).get(action.value(2)).map(found -> list(found).add(action.value(3))).mapEmpty();
-      case "keys" -> range(action).map(found -> found.stream().map(Map.Entry::getKey).toList());
-      case "values" -> range(action).map(found -> found.stream().map(Map.Entry::getValue).toList());
+      case "keys", "values" -> action.read(entriesOf(action));
       default -> {
         performAtOnce(action);
         yield Future.succeededFuture();
@@ -112,7 +110,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
       case "padding" -> { }
       case "send" -> send(action);
       case "request" -> request(action);
-      case "task" -> task(action);
+      case "task" -> action.plan(task(PuppetTasks.Work.class, PuppetTasks.Work::run, padded(action.value(2))));
       case "cancel_task" -> cancelTask(action.text(1));
       case "remind" ->
           remind(action.text(1), Duration.ofMillis(action.number(2)), action.operation(), action.actions(3));
@@ -141,41 +139,9 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
   }
 
   private void request(Action action) {
-    PlannedRequest<Object> request = action.isToActor()
+    action.plan(action.isToActor()
         ? request(action.target(), Puppet.keyOf(action.text(1)), action.request(), action.actions(2))
-        : request(action.objectCall(), Object.class);
-    List<Object> then = list(action.option("then", null));
-    List<Object> orElse = list(action.option("or_else", null));
-    if (then != null) {
-      request.then(Puppet::then, padded(then));
-    }
-    if (orElse != null) {
-      request.orElse(Puppet::orElse, padded(orElse));
-    }
-  }
-
-  private void task(Action action) {
-    PlannedTask task = task(PuppetTasks.Work.class, PuppetTasks.Work::run, padded(action.value(2)));
-    Duration brief = Duration.ofMillis(10);
-    switch (action.text(1)) {
-      case "quick" -> task.timeout(Duration.ofHours(1)).attempts(3).pauses(brief, brief);
-      case "hasty" -> task.timeout(Duration.ofMillis(100)).attempts(2).pauses(brief, brief);
-      case "slow" -> task.timeout(Duration.ofSeconds(100)).attempts(5)
-          .pauses(Duration.ofSeconds(80), Duration.ofSeconds(320));
-      case "usual" -> { }
-      default -> throw new IllegalArgumentException("the cases have no task " + action.text(1));
-    }
-    List<Object> then = list(action.option("then", null));
-    List<Object> orElse = list(action.option("or_else", null));
-    if (then != null) {
-      task.then(Puppet::then, padded(then));
-    }
-    if (orElse != null) {
-      task.orElse(Puppet::orElse, padded(orElse));
-    }
-    if (action.option("name", null) instanceof String name) {
-      task.named(name);
-    }
+        : request(action.objectCall(), Object.class));
   }
 
   @SuppressWarnings("unchecked") // a case gives keys of the right type
@@ -183,24 +149,8 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     return (Entries<Object, Object>) Map.<String, Object>of("numbers", numbers, "texts", texts).get(action.text(1));
   }
 
-  private Future<List<Map.Entry<Object, Object>>> range(Action action) {
-    EntryRange<Object, Object> range = entriesOf(action);
-    for (Map.Entry<?, ?> bound : action.options().entrySet()) {
-      range = switch ((String) bound.getKey()) {
-        case "start" -> range.from(bound.getValue());
-        case "after" -> range.after(bound.getValue());
-        case "through" -> range.through(bound.getValue());
-        case "before" -> range.before(bound.getValue());
-        case "prefix" -> range.startingWith((String) bound.getValue());
-        default -> range;
-      };
-    }
-    int limit = ((Number) action.option("limit", 10_000)).intValue();
-    return action.option("reverse", false).equals(true) ? range.descending(limit) : range.ascending(limit);
-  }
-
   /** A verb, its arguments, and perhaps a map of options. */
-  private record Action(List<Object> parts) {
+  record Action(List<Object> parts) {
     Object value(int index) {
       return expanded(parts.get(index));
     }
@@ -241,6 +191,58 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
       return padded(parts.get(index));
     }
 
+    void plan(PlannedRequest<Object> request) {
+      List<Object> then = list(option("then", null));
+      List<Object> orElse = list(option("or_else", null));
+      if (then != null) {
+        request.then(Puppet::then, padded(then));
+      }
+      if (orElse != null) {
+        request.orElse(Puppet::orElse, padded(orElse));
+      }
+    }
+
+    void plan(PlannedTask task) {
+      Duration brief = Duration.ofMillis(10);
+      switch (text(1)) {
+        case "quick" -> task.timeout(Duration.ofHours(1)).attempts(3).pauses(brief, brief);
+        case "hasty" -> task.timeout(Duration.ofMillis(100)).attempts(2).pauses(brief, brief);
+        case "slow" -> task.timeout(Duration.ofSeconds(100)).attempts(5)
+            .pauses(Duration.ofSeconds(80), Duration.ofSeconds(320));
+        case "usual" -> { }
+        default -> throw new IllegalArgumentException("the cases have no task " + text(1));
+      }
+      List<Object> then = list(option("then", null));
+      List<Object> orElse = list(option("or_else", null));
+      if (then != null) {
+        task.then(Puppet::then, padded(then));
+      }
+      if (orElse != null) {
+        task.orElse(Puppet::orElse, padded(orElse));
+      }
+      if (option("name", null) instanceof String name) {
+        task.named(name);
+      }
+    }
+
+    /** The keys or the values of a range, as the verb says. */
+    Future<List<Object>> read(Entries<Object, Object> entries) {
+      EntryRange<Object, Object> range = entries;
+      for (Map.Entry<?, ?> bound : options().entrySet()) {
+        range = switch ((String) bound.getKey()) {
+          case "start" -> range.from(bound.getValue());
+          case "after" -> range.after(bound.getValue());
+          case "through" -> range.through(bound.getValue());
+          case "before" -> range.before(bound.getValue());
+          case "prefix" -> range.startingWith((String) bound.getValue());
+          default -> range;
+        };
+      }
+      int limit = ((Number) option("limit", 10_000)).intValue();
+      return (option("reverse", false).equals(true) ? range.descending(limit) : range.ascending(limit))
+          .map(found -> found.stream().map(each -> text(0).equals("keys") ? each.getKey() : each.getValue()).toList());
+    }
+
     @SuppressWarnings("unchecked") // the host checks that the type has the operation
     Class<Puppet.Second> target() {
       return (Class<Puppet.Second>) Puppet.typeOf(text(1));
@@ -275,6 +277,11 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
   @SuppressWarnings("unchecked") // JSON has no other lists
   static List<Object> list(Object json) {
     return (List<Object>) json;
+  }
+
+  static String noteOf(Object result) {
+    return "then " + (result instanceof String text && text.length() > LONGEST_NOTED_RESULT
+        ? text.length() + " characters" : result);
   }
 
   static String shown(HoldfastException error) {
