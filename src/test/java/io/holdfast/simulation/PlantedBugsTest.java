@@ -5,6 +5,7 @@ import static io.holdfast.simulation.Workload.Kind.CLASSES;
 import static io.holdfast.simulation.Workload.Kind.DELETIONS;
 import static io.holdfast.simulation.Workload.Kind.EDITS;
 import static io.holdfast.simulation.Workload.Kind.FAILURES;
+import static io.holdfast.simulation.Workload.Kind.HANDLES;
 import static io.holdfast.simulation.Workload.Kind.KEYS;
 import static io.holdfast.simulation.Workload.Kind.MESSAGES;
 import static io.holdfast.simulation.Workload.Kind.ORDERS;
@@ -161,6 +162,8 @@ public final class PlantedBugsTest {
         "if («isNew») {\n      add(", "!isNew", "heard"),
     KEEPS_THE_INSTANCE_OF_A_KEY_THAT_HAS_THROWN(PER_KEY, "actor.plain.PerKeyCode",
         "«!keepsInstance» ||", "false", ""),
+    KEEPS_A_KEY_THAT_HAS_DELETED_ITSELF(HANDLES, "actor.code.Effects",
+        "facts.add(new Deleted());", "", "has deleted itself"),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
         "change.after.summary().hasMessages()", "change.after.summary().waiting() > 0", "the senders on disk"),
     DELIVERS_AN_OUTCOME_AFTER_A_DELETION(DELETIONS, "actor.store.Outcomes",

@@ -39,7 +39,8 @@ abstract class Workload {
     FAILURES(FailuresWorkload::new),
     CLASSES(ClassesWorkload::new),
     REFERENCES(ReferencesWorkload::new),
-    PER_KEY(PerKeyWorkload::new);
+    PER_KEY(PerKeyWorkload::new),
+    HANDLES(HandlesWorkload::new);
 
     final Function<Scene, Workload> factory;
 
