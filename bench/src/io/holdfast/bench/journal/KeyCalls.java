@@ -17,7 +17,22 @@ public final class KeyCalls {
   private static final int IN_FLIGHT = 64;
   private static final int WARM_UP_FACTOR = 2;
   private static final int LOADED = 7_000;
-  private static final double TARGET = 0.7;
+
+  private enum Work {
+    PAYMENTS("payments", "", 0.7),
+    ORDERS("orders", ", a reminder and a message", 0.8),
+    WITH_NEW_PROXIES("orders-with-new-proxies", ", a reminder, a message and a new proxy", 0.8);
+
+    final String kind;
+    final String words;
+    final double target;
+
+    Work(String kind, String words, double target) {
+      this.kind = kind;
+      this.words = words;
+      this.target = target;
+    }
+  }
 
   private final int rounds;
   private final long millis;
@@ -33,26 +48,33 @@ public final class KeyCalls {
     KeyCalls calls = new KeyCalls(arguments);
     int keys = Integer.parseInt(arguments[2]);
     System.out.println("| work | against | Holdfast, a second | the other, a second | ratio | target |");
-    calls.compare("1g", LOADED, "actor-accounts", LOADED, "a hand-written actor");
+    calls.compare("1g", LOADED, "actor-accounts", LOADED, "a hand-written actor", Work.values());
     if (keys > 0) {
-      calls.compare("256m", keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10));
+      calls.compare("256m", keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10),
+          Work.PAYMENTS);
     }
   }
 
-  private void compare(String heap, int keys, String otherKind, int otherKeys, String against) throws IOException {
+  private void compare(String heap, int keys, String otherKind, int otherKeys, String against, Work... works)
+      throws IOException {
     try (KeeperProcess plain = start(heap, "plain-accounts", keys);
         KeeperProcess other = start(heap, otherKind, otherKeys)) {
-      List<KeeperProcess> both = List.of(plain, other);
-      for (KeeperProcess each : both) {
-        each.prepare("filled");
+      for (Work work : works) {
+        measure(List.of(plain, other), work, keys, against);
       }
-      ActorCalls.measure(both, IN_FLIGHT, WARM_UP_FACTOR * rounds, millis);
-      List<Figures> all = ActorCalls.measure(both, IN_FLIGHT, rounds, millis);
-      System.out.println(Ratios.row(String.format(Locale.ROOT, "perKey with %,d keys, %d in flight", keys, IN_FLIGHT),
-          against, all.get(0).rates, all.get(1).rates, TARGET));
-      System.out.printf(Locale.ROOT, "processor time for a call: %.1f us, and %.1f us%n", all.get(0).cpuMicros(),
-          all.get(1).cpuMicros());
     }
+  }
+
+  private void measure(List<KeeperProcess> both, Work work, int keys, String against) throws IOException {
+    for (KeeperProcess each : both) {
+      each.prepare(work.kind);
+    }
+    ActorCalls.measure(both, IN_FLIGHT, WARM_UP_FACTOR * rounds, millis);
+    List<Figures> all = ActorCalls.measure(both, IN_FLIGHT, rounds, millis);
+    System.out.println(Ratios.row(String.format(Locale.ROOT, "perKey with %,d keys%s, %d in flight", keys, work.words,
+        IN_FLIGHT), against, all.get(0).rates, all.get(1).rates, work.target));
+    System.out.printf(Locale.ROOT, "processor time for a call: %.1f us, and %.1f us%n", all.get(0).cpuMicros(),
+        all.get(1).cpuMicros());
   }
 
   private KeeperProcess start(String heap, String kind, int keys) throws IOException {

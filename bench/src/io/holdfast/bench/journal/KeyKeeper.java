@@ -2,6 +2,7 @@ package io.holdfast.bench.journal;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Self;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.SharedVerticle;
@@ -12,6 +13,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
@@ -28,28 +30,49 @@ final class KeyKeeper implements Keeper {
   private final SplittableRandom random = new SplittableRandom(1);
   private final Host host;
   private final int count;
-  private final IntFunction<Account> accounts;
+  private final IntFunction<AccountView> newProxy;
+  private final IntFunction<AccountView> keptProxy;
+  private IntFunction<Future<Long>> work;
 
   /** How callers see both classes. */
   @SharedType("account")
-  public interface Account {
+  public interface Account extends AccountView {
+    @Override
     @Operation("Adds to the balance, and returns it.")
     Future<Long> pay(long amount);
+
+    @Override
+    @Operation("The same, and sets a reminder and sends a message.")
+    Future<Long> order(long amount);
+
+    @Operation("Does nothing.")
+    Future<Void> nudge();
   }
 
   /** The class for {@code perKey}. */
   public static final class PlainAccount {
+    private final Self<PlainAccount> self;
     private final String owner;
     private long balance;
     private int payments;
 
-    PlainAccount(String owner) {
+    PlainAccount(String owner, Self<PlainAccount> self) {
+      this.self = self;
       this.owner = owner;
     }
 
     public long pay(long amount) {
       payments++;
       return balance += amount;
+    }
+
+    public long order(long amount) {
+      self.remind("nudge", Duration.ofHours(1), PlainAccount::nudge);
+      self.send(PlainAccount.class, partnerOf(owner), PlainAccount::pay, amount);
+      return pay(-amount);
+    }
+
+    public void nudge() {
     }
   }
 
@@ -69,29 +92,64 @@ final class KeyKeeper implements Keeper {
       setState(new AccountState(state().owner, state().balance + amount, state().payments + 1));
       return Future.succeededFuture(state().balance);
     }
+
+    @Override
+    public Future<Long> order(long amount) {
+      remind("nudge", Duration.ofHours(1), Account::nudge);
+      send(Account.class, partnerOf(key()), Account::pay, amount);
+      return pay(-amount);
+    }
+
+    @Override
+    public Future<Void> nudge() {
+      return Future.succeededFuture();
+    }
+  }
+
+  private static String partnerOf(String key) {
+    return Integer.toString(Integer.parseInt(key) ^ 1);
   }
 
   KeyKeeper(boolean isPlain, Path directory, int count) {
     this.count = count;
     host = Embedded.durable(vertx, new JournalOptions(directory));
-    Embedded.join(vertx.deployVerticle(isPlain ? SharedVerticle.perKey("account", PlainAccount.class, PlainAccount::new)
+    Embedded.join(vertx.deployVerticle(isPlain
+        ? SharedVerticle.perKey("account", PlainAccount.class, (key, self) -> new PlainAccount(key, self))
         : Actors.of(AccountActor.class)));
     SharedObjects objects = Embedded.join(SharedObjects.connect(vertx));
-    IntFunction<Account> proxy = key -> isPlain ? objects.existing(AccountView.class, "account/" + key)::pay
+    newProxy = key -> isPlain ? objects.existing(AccountView.class, "account/" + key)
         : objects.actor(Account.class, Integer.toString(key));
-    List<Account> made = count > MOST_PROXIES ? null : IntStream.range(0, count).mapToObj(proxy).toList();
-    accounts = made == null ? proxy : made::get;
-    Fill.run(vertx, count, MADE_AT_ONCE, key -> accounts.apply(key).pay(1));
+    List<AccountView> made = count > MOST_PROXIES ? null : IntStream.range(0, count).mapToObj(newProxy).toList();
+    keptProxy = made == null ? newProxy : made::get;
+    Fill.run(vertx, count, MADE_AT_ONCE, key -> keptProxy.apply(key).pay(1));
   }
 
   /** A view of the plain class. */
   public interface AccountView {
     Future<Long> pay(long amount);
+
+    Future<Long> order(long amount);
+  }
+
+  @Override
+  public void prepare(String kind) {
+    work = switch (kind) {
+      case "orders" -> key -> keptProxy.apply(key).order(1);
+      case "orders-with-new-proxies" -> key -> newProxy.apply(key).order(1);
+      default -> key -> keptProxy.apply(key).pay(1);
+    };
+  }
+
+  @Override
+  public void finishRound() {
+    while (host.actors().stream().anyMatch(use -> use.waiting() > 0)) {
+      Embedded.join(vertx.timer(1));
+    }
   }
 
   @Override
   public void keep(Runnable kept) {
-    accounts.apply(random.nextInt(count)).pay(1).onComplete(answer -> {
+    work.apply(random.nextInt(count)).onComplete(answer -> {
       if (answer.failed()) {
         throw new IllegalStateException(answer.cause());
       }
