@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The code of "Move a map to keys" in {@code docs/durable-objects.md}. */
+/** The code of "Move a map to keys" in {@code docs/keys.md}. */
 public final class MapMove {
   private final SharedObjects objects;
   private final AccountsView old;

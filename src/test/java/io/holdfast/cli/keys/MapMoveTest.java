@@ -56,7 +56,7 @@ class MapMoveTest {
   @Test
   void thePageShowsTheCodeThatIsTestedHere() throws IOException {
     String tested = unindented(Files.readString(Path.of("src/test/java/io/holdfast/cli/keys/MapMove.java")));
-    String section = Files.readString(Path.of("docs/durable-objects.md")).split("### Move a map to keys")[1];
+    String section = Files.readString(Path.of("docs/keys.md")).split("## Move a map to keys")[1];
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(section).results()).hasSize(2)
         .allSatisfy(block -> assertThat(tested).contains(unindented(block.group(1))));
   }

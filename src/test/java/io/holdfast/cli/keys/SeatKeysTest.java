@@ -1,56 +1,72 @@
 package io.holdfast.cli.keys;
 
 import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.client.SharedObjects;
+import io.holdfast.actor.Self;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedTopic;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manual's seat, which has a schedule instead of a timer, and a topic instead of listeners. */
+/** The seat of {@code docs/keys.md}. */
 class SeatKeysTest extends HostPerTest {
   public static class Seat {
-    @SharedType("seat")
-    public interface View {
-      Future<Boolean> hold(String who, long seconds);
-      Future<Long> expire();
-    }
-
-    private final transient SharedObjects objects;
-    private final String key;
+    private final Self<Seat> self;
     private String customer;
 
-    Seat(SharedObjects objects, String key) {
-      this.objects = objects;
-      this.key = key;
+    Seat(Self<Seat> self) {
+      this.self = self;
     }
 
-    public Future<Boolean> hold(String who, long seconds) {
+    public boolean hold(String who, Duration time) {
       if (customer != null) {
-        return Future.succeededFuture(false);
+        return false;
       }
-      customer = who;   // taken back if the Future fails
-      return objects.schedule("expiry")
-          .after(key, Duration.ofSeconds(seconds), ObjectCall.of(View.class, key, View::expire)).map(true);
+      customer = who;
+      self.remind("hold", time, Seat::expire);        // replaces the reminder of that name
+      self.task(Mailer.class, Mailer::confirm, who);  // runs after the commit
+      return true;
     }
 
-    public Future<Long> expire() {
-      customer = null;
-      return objects.topic("free", String.class).publish(key);
+    public void giveBack() {
+      self.delete();                                  // with its reminder
+    }
+
+    void expire() {                                   // not public, so no client can call it
+      self.send(ObjectCall.of("free", "publish", self.key()));
+      self.delete();
     }
   }
+
+  @SharedType("seat")
+  public interface SeatView {
+    Future<Boolean> hold(String who, Duration time);
+    Future<Void> giveBack();
+  }
+
+  public static class Mailer {
+    private final List<String> confirmed = new CopyOnWriteArrayList<>();
+
+    public void confirm(String who) {
+      confirmed.add(who);
+    }
+  }
+
+  private final Mailer mailer = new Mailer();
 
   private static String unindented(String file) throws IOException {
     return Files.readString(Path.of(file)).replaceAll("(?m)^ +", "").replace("public static class", "public class");
@@ -58,39 +74,42 @@ class SeatKeysTest extends HostPerTest {
 
   @Test
   void thePageShowsTheCodeThatIsTestedHere() throws IOException {
-    String shown = "public class Seat {" + unindented("docs/durable-objects.md").split("public class Seat \\{")[1];
+    String shown = "public class Seat {" + unindented("docs/keys.md").split("public class Seat \\{")[1];
     assertThat(unindented("src/test/java/io/holdfast/cli/keys/SeatKeysTest.java")).contains(shown.split("```")[0]);
   }
 
-  @Test
-  void aHoldExpiresAndItsReadersHearOfThat() {
-    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, key -> new Seat(objects, key))));
+  private SharedTopic<String> deploy() {
+    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, (key, self) -> new Seat(self))
+        .withTasks(Mailer.class, mailer)));
     SharedTopic<String> free = objects.topic("free", String.class);
     await(free.subscribe("display"));
-
-    assertThat(await(objects.call("seat/A1", "hold", "ann", 0))).isEqualTo(Value.of(true));
-    assertThat(await(free.next("display", 100, Wait.forever())).messages()).containsExactly("A1");
-    assertThat(await(objects.call("seat/A1", "hold", "bob", 3600))).isEqualTo(Value.of(true));
-    assertThat(await(objects.call("seat/A1", "hold", "eve", 3600))).isEqualTo(Value.of(false));
+    return free;
   }
 
   @Test
-  void aKeyMayBeAnyText() {
-    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, key -> new Seat(objects, key))));
-    SharedTopic<String> free = objects.topic("free", String.class);
-    await(free.subscribe("display"));
+  void aHoldIsConfirmedAndExpiresWhateverItsKey() {
+    SharedTopic<String> free = deploy();
+    SeatView seat = objects.actor(SeatView.class, "d'arcy");
 
-    assertThat(await(objects.actor(Seat.View.class, "d'arcy").hold("ann", 0))).isTrue();
+    assertThat(await(seat.hold("ann", Duration.ZERO))).isTrue();
     assertThat(await(free.next("display", 100, Wait.forever())).messages()).containsExactly("d'arcy");
+    assertThat(await(seat.hold("bob", Duration.ofHours(1)))).isTrue();
+    assertThat(await(seat.hold("eve", Duration.ofHours(1)))).isFalse();
+    until("both are confirmed", () -> mailer.confirmed.size() == 2);
+    assertThat(mailer.confirmed).containsExactlyInAnyOrder("ann", "bob");
   }
 
-  @Test
-  void aHoldThatCannotBeScheduledIsTakenBack() {
-    await(vertx.deployVerticle(SharedVerticle.perKey("seat", Seat.class, key -> new Seat(objects, key))));
-    await(objects.counter("expiry").get()); // so the name is no schedule
+  @ParameterizedTest
+  @ValueSource(strings = {"give_back", "drop"})
+  void anEarlierHoldDoesNotEndTheNextOne(String ending) {
+    deploy();
+    SeatView seat = objects.actor(SeatView.class, "A1");
+    await(seat.hold("ann", Duration.ofMinutes(5)));
+    await(objects.call("seat/A1", ending));
+    assertThat(await(objects.describe("seat/A1")).get("reminders").truth()).isFalse();
 
-    failureOf(objects.call("seat/A1", "hold", "ann", 3600));
-    await(objects.call("expiry", "drop"));
-    assertThat(await(objects.call("seat/A1", "hold", "bob", 3600))).isEqualTo(Value.of(true));
+    assertThat(await(seat.hold("bob", Duration.ofHours(1)))).isTrue();
+    assertThat(await(objects.describe("seat/A1")).get("reminders").truth()).isTrue();
+    assertThat(await(seat.hold("eve", Duration.ofHours(1)))).isFalse();
   }
 }
