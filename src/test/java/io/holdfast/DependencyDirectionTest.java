@@ -96,7 +96,7 @@ class DependencyDirectionTest {
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "host", "actor", "types", "testing")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
-            "api", "types", "object", "archive", "undo")
+            "api", "types", "object", "archive", "undo", "testing")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object",
             "archive", "undo")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts

@@ -3,7 +3,6 @@ package io.holdfast.actor;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
-import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.JavaActorClass;
 import io.holdfast.actor.java.KitReader;
 import io.holdfast.actor.java.TaskClass;
@@ -11,26 +10,15 @@ import io.holdfast.actor.preflight.Findings;
 import io.holdfast.actor.preflight.Preflight;
 import io.holdfast.actor.preflight.Review;
 import io.holdfast.actor.run.ActorRepair;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.ActorMigration;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorDisk;
-import io.holdfast.actor.store.ActorFact.EntriesCounted;
-import io.holdfast.actor.store.EntryBytes;
-import io.holdfast.actor.store.EntryScan.Asked;
-import io.holdfast.actor.store.EntryStore.Space;
-import io.holdfast.actor.store.KeyRange;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.MemoryJournal;
-import io.holdfast.journal.Replica;
-import io.holdfast.journal.Replica.Captured;
-import io.holdfast.journal.format.StoredRecord.Kept;
-import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -46,7 +34,6 @@ import io.holdfast.object.Failures;
 import io.holdfast.object.loop.ManualLoop;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
-import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.value.Value;
@@ -54,7 +41,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,20 +72,17 @@ public final class ActorKit<T> {
   private final Class<T> declaration;
   private final String key;
   private final String name;
-  private final ManualLoop loop = new ManualLoop();
-  private final KitHost host = new KitHost(() -> this.table, new MemoryJournal(() -> 0));
-  private final ActorClasses classes = new ActorClasses();
-  private final KitVertx vertx = new KitVertx();
-  private final ActorDeployment deployment = new ActorDeployment(vertx.proxy);
+  private final KitTable kit = new KitTable(false);
+  private final ManualLoop loop = kit.loop;
+  private final ActorClasses classes = kit.classes;
   private final KitReader reader;
-  private ActorTable table;
 
   private ActorKit(Actors actors, Class<T> declaration, String key) {
     this.declaration = declaration;
     this.key = key;
     name = ActorNames.of(declaration, key);
     reader = new KitReader(classes, ActorNames.type(name), key, loop::wallMs);
-    classes.add(this, actors.read(deployment), actors.readTasks(deployment));
+    classes.add(this, actors.read(kit.deployment), actors.readTasks(kit.deployment));
     start(new ReplayedActors(ActorDisk.NONE));
   }
 
@@ -128,7 +111,7 @@ public final class ActorKit<T> {
 
   private void start(ReplayedActors stored) {
     reader.started();
-    loop.run(() -> table = new ActorTable(host, classes, List.of(loop), stored));
+    kit.start(stored);
   }
 
   // ---------------------------------------------------------------- what happens
@@ -154,13 +137,13 @@ public final class ActorKit<T> {
   private <O> O proxy(Class<O> type, String otherKey, IdempotencyKey idempotencyKey) {
     String target = ActorNames.of(type, otherKey);
     return type.cast(TypedProxies.of(TypedProxies.model(type), (operation, arguments) -> {
-      if (!table.covers(target)) {
+      if (!kit.table.covers(target)) {
         throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "
             + "ActorKit.of(Actors.of(…), …)");
       }
       PromisedCall call = new PromisedCall(new CallData(CallTarget.of(target), operation.name(), arguments,
           Caller.anonymous(), Call.NO_DEADLINE, null, null).withIdempotencyKey(idempotencyKey));
-      table.call(call);
+      kit.table.call(call);
       return call.answer();
     }));
   }
@@ -172,7 +155,7 @@ public final class ActorKit<T> {
    *     wait, to be tried again as time passes
    */
   public ActorKit<T> stub(String object, Function<ObjectCall, ?> answer) {
-    host.stub(object, answer);
+    kit.host.stub(object, answer);
     return this;
   }
 
@@ -181,14 +164,14 @@ public final class ActorKit<T> {
    * at once. A {@code Future} that never completes meets its time limit as time passes. Without code, tasks wait.
    */
   public <I> ActorKit<T> stub(Class<I> tasks, I implementation) {
-    TaskClass code = new TaskClass(tasks, Objects.requireNonNull(implementation), TaskCode.AT_ONCE, deployment);
+    TaskClass code = new TaskClass(tasks, Objects.requireNonNull(implementation), TaskCode.AT_ONCE, kit.deployment);
     classes.add(tasks, List.of(), List.of(code));
     return this;
   }
 
   /** Gives the actors the event bus, timers and clients of this instance, in place of one that all kits share. */
   public ActorKit<T> use(Vertx own) {
-    vertx.ofTest = own;
+    kit.vertx.ofTest = own;
     return this;
   }
 
@@ -200,15 +183,15 @@ public final class ActorKit<T> {
 
   /** Does what a restart of the host does: all that was not stored is forgotten. Proxies go on to work. */
   public ActorKit<T> restart() {
-    start(stop());
+    start(kit.stop());
     return this;
   }
 
   /** Restarts with other classes, for example with their next versions. */
   public ActorKit<T> restart(Actors next) {
-    List<ActorClass> read = next.read(deployment);
-    List<TaskCode> tasks = next.readTasks(deployment);
-    ReplayedActors stored = stop();
+    List<ActorClass> read = next.read(kit.deployment);
+    List<TaskCode> tasks = next.readTasks(kit.deployment);
+    ReplayedActors stored = kit.stop();
     read.stream().filter(code -> !(classes.find(code.name()) instanceof JavaActorClass before
         && before.state.type() == ((JavaActorClass) code).state.type()))
         .forEach(code -> classes.storeVersion(code.name(), 0));
@@ -225,7 +208,7 @@ public final class ActorKit<T> {
    */
   public PreflightReport preflight(Actors next, String... accepted) {
     Findings found = new Findings(List.of(accepted));
-    new Preflight(new KitData(table, classes), next.dryReader(vertx.proxy, loop::wallMs), Optional.empty(), found,
+    new Preflight(kit.data(), next.dryReader(kit.vertx(), loop::wallMs), Optional.empty(), found,
         checked -> { }).run();
     return new PreflightReport(found.problems(), found.warnings(), found.lines());
   }
@@ -251,8 +234,8 @@ public final class ActorKit<T> {
       throw new BadArguments("versions start at 1; call migrate() for the version of the class");
     }
     long stored = ActorMigration.versionToStore(type, version,
-        List.of(classes.find(type).latestVersion(table::call, Call.NO_DEADLINE).result()));
-    List<String> actors = new KitData(table, classes).actorsOf(type);
+        List.of(classes.find(type).latestVersion(kit.table::call, Call.NO_DEADLINE).result()));
+    List<String> actors = kit.data().actorsOf(type);
     if (stored > 0) {
       inSteps(actors, StateCalls.TRY_MIGRATION, version, MigrationTrial.class, trial -> {
         trial.reviews().forEach(each -> JavaValues.toJava(each, Review.class).requireSteady());
@@ -269,24 +252,24 @@ public final class ActorKit<T> {
     for (String actor : actors) {
       Optional<Value> after = Optional.empty();
       do {
-        after = next.apply(new KitData(table, classes).call(actor, operation, new Migrate(version, after), step));
+        after = next.apply(kit.data().call(actor, operation, new Migrate(version, after), step));
       } while (after.isPresent());
     }
   }
 
   /** Sends the {@link #failed} message again, or tries it now if it waits, as {@code holdfast failed --retry} does. */
   public ActorKit<T> retry(FailedMessage message) {
-    return done(new ActorRepair(table).retry(message.actor(), message.id()));
+    return done(new ActorRepair(kit.table).retry(message.actor(), message.id()));
   }
 
   /** Removes the {@link #failed} message, as {@code holdfast failed --discard} does. */
   public ActorKit<T> discard(FailedMessage message) {
-    return done(new ActorRepair(table).discard(message.actor(), message.id(), false));
+    return done(new ActorRepair(kit.table).discard(message.actor(), message.id(), false));
   }
 
   /** Ends the operation that the actor has run for a second or more, as {@code holdfast abort} does. */
   public ActorKit<T> abort() {
-    return done(new ActorRepair(table).abort(name));
+    return done(new ActorRepair(kit.table).abort(name));
   }
 
   private ActorKit<T> done(Future<?> repair) {
@@ -302,19 +285,6 @@ public final class ActorKit<T> {
     return this;
   }
 
-  private ReplayedActors stop() {
-    ReplayedActors stored = new ReplayedActors(ActorDisk.NONE);
-    Replica.Capture all = table.capture();
-    for (Optional<Captured> next = all.next().result(); next.isPresent(); next = all.next().result()) {
-      Captured state = next.get();
-      stored.replay(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(), state.answers()));
-      stored.replay(new KeptFacts(state.made().incarnation(),
-          state.facts() == null ? List.of(new byte[0]) : state.encodeAll())); // a broken one stays so
-    }
-    table.close(new Unavailable("the kit was restarted; call again"));
-    return stored;
-  }
-
   // ---------------------------------------------------------------- what has happened
 
   /** The time on the kit's clock. It begins at midnight, UTC, on 1 January 2025. */
@@ -324,7 +294,7 @@ public final class ActorKit<T> {
 
   /** The messages and requests of all actors that have left so far, each once, the earliest first. */
   public List<ObjectCall> sent() {
-    return host.sent();
+    return kit.host.sent();
   }
 
   /**
@@ -344,19 +314,15 @@ public final class ActorKit<T> {
 
   /** Searches the states of all actors that have this interface. */
   public <S> KitSearch<S> states(Class<?> type, Class<S> record) {
-    return new KitSearch<>(() -> new KitData(table, classes), loop,
+    return new KitSearch<>(kit::data, loop,
         new ReadersClasses(ActorNames.type(ActorNames.of(type, "")), type, record, null), record, List.of(), List.of());
   }
 
   /** The entries of this name, in the order of their keys. Their values are read as {@link #state} says. */
   public <K, V> Map<K, V> entries(String entries, Class<K> keys, Class<V> values) {
     Map<K, V> all = new LinkedHashMap<>();
-    EntriesCounted stored = data().entries().get(entries);
-    if (stored != null) {
-      table.file.entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
-          new Asked(KeyRange.ALL, false, Integer.MAX_VALUE, Long.MAX_VALUE)).entries().stream().map(EntryBytes::shown)
-          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys), reader.entry(entries, entry, values)));
-    }
+    kit.entries(name, entries)
+        .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys), reader.entry(entries, entry, values)));
     return all;
   }
 
@@ -374,26 +340,20 @@ public final class ActorKit<T> {
 
   /** What {@code holdfast top} would show of the actor's type: messages that wait, and those that have failed. */
   public ActorUse use() {
-    return table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
+    return kit.table.use().stream().filter(use -> use.type().equals(ActorNames.type(name))).findAny().orElseThrow();
   }
 
   /** The warnings that {@code holdfast top} would show for the kit's classes, each once. */
   public List<String> warnings() {
-    return table.use().stream().flatMap(use -> use.warnings().stream()).toList();
+    return kit.table.use().stream().flatMap(use -> use.warnings().stream()).toList();
   }
 
   /** What {@code holdfast failed} would list: the messages and reminders of all actors that have failed, or wait. */
   public List<FailedMessage> failed() {
-    List<FailedMessage> all = new ArrayList<>();
-    for (Optional<String> after = Optional.of(""); after.isPresent();) {
-      MessagePage page = new ActorRepair(table).list("", after.get(), 1_000).result();
-      all.addAll(page.messages());
-      after = page.next();
-    }
-    return all;
+    return kit.failed();
   }
 
   private ActorData data() {
-    return table.dataOf(name).result();
+    return kit.table.dataOf(name).result();
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.object.Failures;
+import io.holdfast.object.loop.ManualLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
@@ -64,7 +65,7 @@ public sealed class BlockingRange<K, V> permits BlockingEntries {
           + "class with ThreadingModel.WORKER or VIRTUAL_THREAD, or use Self.entries, whose reads return Futures");
     }
     try {
-      return read.get().toCompletionStage().toCompletableFuture().get();
+      return ManualLoop.withItsTasks(read).toCompletionStage().toCompletableFuture().get();
     } catch (ExecutionException failed) {
       throw Failures.of(failed.getCause());
     } catch (InterruptedException aborted) {

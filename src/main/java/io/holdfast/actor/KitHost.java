@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The host of an {@link ActorKit}: it has no limits, and stubs in place of other objects. */
-final class KitHost implements ActorHost {
+class KitHost implements ActorHost {
   private final Supplier<ActorTable> table;
   private final Journal journal;
   private final ObjectLimits limits = new ObjectLimits();

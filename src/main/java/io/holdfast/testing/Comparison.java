@@ -65,6 +65,10 @@ public final class Comparison {
     this.deployment = deployment;
     recipe = deployment.on(vertx).recipe().filter(Recipe::hasState).orElseThrow(() -> new IllegalArgumentException(
         "the deployment stores nothing; give the kit one of SharedVerticle.durable or perKey"));
+    if (recipe.hasHandle()) {
+      throw new IllegalArgumentException("the factory of '" + recipe.name() + "' takes a Self, whose reminders, "
+          + "messages, tasks and entries DurableKit.of cannot run; use DurableKit.ofKeys");
+    }
     model = RecipeDeployment.typeOf(recipe).model();
     layouts = recipe.isPerKey() ? new StateLayouts() : null;
     if (recipe.isPerKey()) {

@@ -43,10 +43,18 @@ public final class DurableKit {
   /**
    * A kit for a durable object, for a singleton with a {@code StateForm}, or for the key "1" of
    * {@link SharedVerticle#perKey}. There a method that throws changes nothing, so the local instance is then made anew
-   * and gets the earlier calls again.
+   * and gets the earlier calls again. A class with a {@code Self} needs {@link #ofKeys}.
    */
   public static DurableKit of(Deployment deployment) {
     return new DurableKit(new KitScript(Objects.requireNonNull(deployment, "deployment")));
+  }
+
+  /**
+   * A kit for all keys of these deployments of {@link SharedVerticle#perKey}, with their messages, reminders and tasks.
+   * It makes each deployment three times, so each lambda should make its own implementations of tasks.
+   */
+  public static KeysKit ofKeys(Deployment... deployments) {
+    return new KeysKit(List.of(deployments));
   }
 
   /**

@@ -39,13 +39,17 @@ public final class KitScript {
   }
 
   private void add(String method, Object[] arguments, String awaited, Duration limit) {
-    Stream<Object> given = arguments == null ? Stream.of((Object) null) : Stream.of(arguments); // call("set", null)
-    ScriptedCall call = new ScriptedCall(Objects.requireNonNull(method, "method"),
-        given.map(KitScript::json).toList(), awaited, limit);
+    ScriptedCall call = callOf(method, arguments, awaited, limit);
     parts.add(model -> {
       call.in(model).check(call.arguments());
       return List.of(call);
     });
+  }
+
+  static ScriptedCall callOf(String method, Object[] arguments, String awaited, Duration limit) {
+    Stream<Object> given = arguments == null ? Stream.of((Object) null) : Stream.of(arguments); // call("set", null)
+    return new ScriptedCall(Objects.requireNonNull(method, "method"), given.map(KitScript::json).toList(), awaited,
+        limit);
   }
 
   private static String json(Object object) {
@@ -53,11 +57,15 @@ public final class KitScript {
   }
 
   public void addRandomCalls(int count, long seed, List<String> methods) {
+    requireCount(count);
+    parts.add(model -> new RandomCalls(seed).of(model, methods, count));
+  }
+
+  static void requireCount(int count) {
     if (count < 1 || count > MOST_RANDOM_CALLS) {
       throw new IllegalArgumentException("the number of random calls is " + count + "; give one between 1 and "
           + MOST_RANDOM_CALLS);
     }
-    parts.add(model -> new RandomCalls(seed).of(model, methods, count));
   }
 
   /** @throws IllegalArgumentException if a call does not fit the class */

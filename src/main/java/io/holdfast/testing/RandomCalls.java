@@ -51,9 +51,15 @@ final class RandomCalls {
       Map.entry(Currency.class, n -> Currency.getInstance(CURRENCIES.get(n))));
 
   private final Random random;
+  private final List<String> texts;
 
   RandomCalls(long seed) {
-    random = new Random(seed);
+    this(new Random(seed), IntStream.range(0, VALUES).mapToObj(n -> "k" + n).toList());
+  }
+
+  RandomCalls(Random random, List<String> texts) {
+    this.random = random;
+    this.texts = texts;
   }
 
   /** @param methods empty for all that can be called */
@@ -76,7 +82,7 @@ final class RandomCalls {
     return Stream.generate(() -> draw(model, any(any(choices)))).flatMap(Optional::stream).limit(count).toList();
   }
 
-  private <T> T any(List<T> all) {
+  <T> T any(List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 
@@ -112,7 +118,7 @@ final class RandomCalls {
     } else if (Number.class.isAssignableFrom(raw)) {
       return Value.of(random.nextInt(VALUES));
     } else if (raw.isAssignableFrom(String.class)) {
-      return Value.of("k" + random.nextInt(VALUES));
+      return Value.of(any(texts));
     } else if (raw.isEnum() && raw.getEnumConstants().length > 0) {
       return JavaValues.toValue(any(List.of(raw.getEnumConstants())));
     } else if (raw == Optional.class) {

@@ -6,5 +6,7 @@
  *
  * <p>States are written and read by the code of a host. But {@code FieldPicture} looks at the fields by itself, so it
  * also sees what that code has overlooked.
+ *
+ * <p>{@code KeysKit} tests several keys together. Each {@code KeysRun} has a {@code KitTable}, as {@code ActorKit} has.
  */
 package io.holdfast.testing;

@@ -23,7 +23,7 @@ class ActorPackagesTest {
   private static final String ROOT = "io.holdfast.actor";
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes/io/holdfast/actor");
   private static final DescribedPredicate<JavaClass> TOP = belongToAnyOf(Actors.class, ActorKit.class, KitHost.class,
-      KitData.class, KitSearch.class, KitVertx.class);
+      KitData.class, KitSearch.class, KitTable.class, KitVertx.class);
 
   @Test
   void subPackagesHaveNoCycles() {

@@ -92,6 +92,16 @@ public interface ActorHost {
     return new LocalPacer(clock);
   }
 
+  /** Returns the incarnation of an actor that is added to the table. */
+  default long newIncarnation(String name) {
+    return journal().newNumber();
+  }
+
+  /** False in a test kit that compares instances that stay with instances that are restored. */
+  default boolean unloadsIdleActors() {
+    return true;
+  }
+
   /** Whether a new actor may have this name here. Not while the cluster decides which partition gets it. */
   default boolean mayAdd(String name) {
     return true;

@@ -665,7 +665,9 @@ public final class ActorShard {
       watch.forget();
     }
     shed(AT_ONCE);
-    if (unloadUnused()) {
+    if (!table.host.unloadsIdleActors()) {
+      return;
+    } else if (unloadUnused()) {
       wakeIn(1);
     } else if (!loaded.isEmpty()) {
       wakeIn(Math.max(IDLE_MS / 10, loaded.values().iterator().next().usedMs + IDLE_MS - loop.nowMs()));

@@ -332,7 +332,7 @@ public final class ActorTable implements ServedTable {
       return there;
     }
     ActorNames.key(name);
-    ActorCell added = add(new ActorCell(name, host.journal().newNumber(), shard, Summary.NOTHING));
+    ActorCell added = add(new ActorCell(name, host.newIncarnation(name), shard, Summary.NOTHING));
     if (!host.mayAdd(name)) { // afterwards: whoever decides says so first, and then looks for actors
       remove(added);
       throw new Unavailable("'" + name + "' is being given to a partition; try again in a moment");

@@ -6,8 +6,10 @@ import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,6 +21,7 @@ public final class ManualLoop implements Loop {
   /** 2025-01-01 at midnight, UTC. */
   private static final long BEGINNING_MS = 1_735_689_600_000L;
   private static final int MOST_TASKS = 1_000_000;
+  private static final ThreadLocal<ManualLoop> OF_THREAD = new ThreadLocal<>();
 
   private record Due(long atMs, long order, Runnable action) {
   }
@@ -38,6 +41,8 @@ public final class ManualLoop implements Loop {
       return;
     }
     isRunning = true;
+    ManualLoop outer = OF_THREAD.get();
+    OF_THREAD.set(this);
     try {
       for (int left = MOST_TASKS; !tasks.isEmpty(); left--) {
         if (left == 0) {
@@ -48,7 +53,35 @@ public final class ManualLoop implements Loop {
       }
     } finally {
       isRunning = false;
+      OF_THREAD.set(outer);
     }
+  }
+
+  /**
+   * Takes a step whose result the thread is about to wait for. If the thread runs such a loop, nobody else would run
+   * the tasks that the step adds, so they run here, ahead of the others.
+   */
+  public static <T> T withItsTasks(Supplier<T> step) {
+    ManualLoop loop = OF_THREAD.get();
+    if (loop == null) {
+      return step.get();
+    }
+    List<Runnable> others = List.copyOf(loop.tasks);
+    loop.tasks.clear();
+    try {
+      T result = step.get();
+      while (!loop.tasks.isEmpty()) {
+        loop.tasks.remove().run();
+      }
+      return result;
+    } finally {
+      loop.tasks.addAll(others);
+    }
+  }
+
+  /** Returns {@code Long.MAX_VALUE} if no timer is set. */
+  public synchronized long msToNextTimer() {
+    return timers.isEmpty() ? Long.MAX_VALUE : timers.first().atMs - nowMs;
   }
 
   /** Lets time pass. Each timer runs at its own time. */
