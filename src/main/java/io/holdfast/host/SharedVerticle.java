@@ -259,7 +259,8 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns keys with the code for their {@linkplain Self#task tasks}: any object, such as a bean. At most 100 of them
-   * run at once on each host. A method that returns a {@code Future} runs on an event loop; any other on its own thread.
+   * run at once on each host. A method that returns a {@code Future} runs on an event loop, and any other on a thread
+   * of its own.
    *
    * @param type an interface, or a class, whose public methods are the tasks. Waiting tasks find it by its simple name
    * @param implementation is called from many threads

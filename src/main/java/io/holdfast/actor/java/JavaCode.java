@@ -15,7 +15,7 @@ import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.scope.OperationScope;
-import io.holdfast.actor.scope.WaitingCalls;
+import io.holdfast.actor.scope.UnfitCalls;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
@@ -235,7 +235,7 @@ final class JavaCode implements ActorCode, ActorScope {
         returned = (Future<?>) (activation.cause() == Activation.Cause.CLIENT ? operation.run(actor, arguments())
             : operation.runForActor(actor, arguments()));
       } catch (Throwable failure) {
-        throw WaitingCalls.errorOf(failure, home, activation, this::arguments);
+        throw UnfitCalls.errorOf(failure, home, activation, this::arguments);
       }
       Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
           () -> type + "." + operation.method().getName() + " has returned null; return a Future"),

@@ -7,7 +7,7 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.scope.EffectScope;
-import io.holdfast.actor.scope.WaitingCalls;
+import io.holdfast.actor.scope.UnfitCalls;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
@@ -105,7 +105,7 @@ final class PerKeyTurn implements CodeTurn {
       returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
       returned = Future.failedFuture(scope.apply(() ->
-          WaitingCalls.errorOf(thrown, code.home, activation, this::arguments)));
+          UnfitCalls.errorOf(thrown, code.home, activation, this::arguments)));
     }
     return returned.compose(result -> effects.settle(finish(result)), thrown -> {
       open = null;

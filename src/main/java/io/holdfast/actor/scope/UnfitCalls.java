@@ -13,8 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Decides whether a stored call has failed, or waits for another version of its class. */
 @ApiStatus.Internal
-public final class WaitingCalls {
-  private WaitingCalls() {
+public final class UnfitCalls {
+  private UnfitCalls() {
   }
 
   /**
