@@ -9,6 +9,7 @@ from collections import deque
 from typing import Any, Callable, Deque, Dict, Iterable, List, Optional, Tuple
 
 from .actor_names import proxy_type
+from .aio_batches import OpenBatches
 from .aio_listeners import AsyncListeners
 from .aio_proxies import classes
 from .aio_proxy import pinned
@@ -116,6 +117,7 @@ class Connection:
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
         self.listeners = AsyncListeners(self)
+        self.batches = OpenBatches(own)
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
         self.proxy_types: Dict[str, Any] = {}  # those that the program has not been warned of yet
         self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
@@ -205,10 +207,20 @@ class Connection:
         call.wake = self.loop.create_future()
         if self.dropped:
             self._drop()
-        if not self.listeners.holds_back(call):
+        is_held = (call.objects or self.batches.queues) and self.batches.holds_back(call)
+        if not is_held and not self.listeners.holds_back(call):
             self.enqueue(call)
         if call.deadline is not None and not call.sent:
             self._watch_deadline(call, call.deadline)
+
+    def pass_on(self, call: Call) -> None:
+        """Sends a call for which no earlier batch is in the way any more."""
+        if call.errand:
+            self._start(call)
+        elif call.deadline is not None and time.monotonic() >= call.deadline:
+            raise too_late(call)
+        elif not self.listeners.holds_back(call):
+            self.enqueue(call)
 
     def _watch_deadline(self, call: Call, deadline: float) -> None:
         """Until the call is sent, the host cannot do that."""
@@ -381,7 +393,9 @@ class Connection:
         ident, late = session.id, session.may_have_ended()
         call.wake = self.loop.create_future()
         call.wake.add_done_callback(lambda _: None if call.error is None else refused())
-        self._see_through(call)
+        call.errand = True
+        if not self.batches.holds_back(call):
+            self._start(call)
         await asyncio.wait([call.wake], timeout=self.settings.patience)
         if call.error is not None:
             if not owned or session.id == ident:
@@ -553,6 +567,9 @@ class Connection:
                 break
             self._end(oldest, error)
         self.listeners.expire()
+        for call in self.batches.unsent():
+            if (error := session.overdue(call, self.away_since)) is not None:
+                self._end(call, error)
         self._fail(lambda call: session.overdue(call, self.away_since))
         self.go_on()
         silence = self._silence()
@@ -577,6 +594,9 @@ class Connection:
     async def close(self) -> None:
         """Ends the session: the host releases all that it holds. Calls that still wait fail."""
         try:
+            until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
+            while self.batches.unsent() and self.stream is not None and time.monotonic() < until:
+                await asyncio.sleep(0.002)
             if not self.closed:
                 await self.listeners.send_all(min(GOODBYE_S, self.settings.patience))
         finally:

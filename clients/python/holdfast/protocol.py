@@ -106,6 +106,7 @@ class Call:
     errand = False  # whether it is repeated, however long that takes, until it is answered or the session ends
     over = False  # whether the program has its outcome, or gave up
     stays_leased = False  # whether it has leased items that cannot be opened
+    objects: Tuple[str, ...] = ()  # of a batch over several objects: their prefixes
     body: Any = None
     error: Optional[BaseException] = None
     wake: Any = None

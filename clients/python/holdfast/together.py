@@ -1,6 +1,7 @@
 """Calls of several objects that take effect together, or not at all."""
 from typing import Any, Dict, List, Optional
 
+from .aio_batches import BatchLine
 from .calls import Answer, collecting, guard_of, guarded, refuse_key_in_batch
 from .comparisons import leave_to_host
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
@@ -135,8 +136,9 @@ class Together:
                 if proxy._at.type == "schedule":
                     await proxy._line.make(proxy._line.planned(call["op"], call["args"]))
             lives = self._lives()
+            host = self._host._with(_line=BatchLine(self._host._line, tuple({each._prefix for each in self._objects})))
             try:
-                return self._ran(await self._host.batch(self._named(lives)))
+                return self._ran(await host.batch(self._named(lives)))
             except (NoSuchObject, ObjectGone) as gone:
                 for proxy in self._to_find(gone):
                     await proxy._find_again()

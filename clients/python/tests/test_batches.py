@@ -79,6 +79,48 @@ class BatchesTest(unittest.TestCase):
                 host.next("batch").fail(code)
                 self.assertRaises(holdfast.Unknown, client.result)
 
+    def test_no_call_of_another_task_overtakes_a_batch(self) -> None:
+        async def program(m: Any, _: bool) -> List[Any]:
+            a, b, c, free = [await m.named(name).Counter() for name in "abcd"]
+            tasks = [asyncio.ensure_future(each) for each in (
+                add_to_all(m, True, a, b), b.add(1), add_to_all(m, True, b, c), c.add(2), a.add(3))]
+            await asyncio.sleep(0)
+            tasks.pop().cancel()
+            tasks.pop(0).cancel()  # the host may still run this batch
+            with self.assertRaises(holdfast.Timeout):
+                await aio.within(a, 0.01).add(4)
+            async with m.pipeline() as later:
+                later(c).add(6)
+                await free.add(7)
+            return await asyncio.gather(*tasks)
+        with ScriptedHost() as host:
+            client = Client(host, True).run(program)
+            first = host.next("batch")
+            host.next("cancel")
+            unrelated = host.next("add")
+            self.assertEqual([7], unrelated.args)
+            unrelated.answer(7)
+            first.answer([5, 5])
+            call, second = host.next("add"), host.next("batch")
+            self.assertEqual([1], call.args)
+            call.answer(6)
+            host.quiet(0.05)
+            second.answer([11, 5])
+            for amount in 2, 6:
+                call = host.next("add")
+                self.assertEqual([amount], call.args)
+                call.answer(amount)
+            self.assertEqual([6, [11, 5], 2], client.result())
+
+    def test_many_tasks_see_their_batches_and_calls_in_order(self) -> None:
+        async def program() -> List[Any]:
+            async with aio.Manager(HOST, KEY) as m:
+                counters = [await m.Counter() for _ in range(4)]
+                return await asyncio.gather(*(call for _ in range(200) for call in (
+                    add_to_all(m, True, *counters), *(each.get() for each in counters))))
+        self.assertEqual([each for total in range(5, 1_001, 5) for each in ([total] * 4, *[total] * 4)],
+                         asyncio.run(program()))
+
     def test_the_operations_of_a_namespace_keep_its_guard(self) -> None:
         with holdfast.Manager(HOST, KEY) as m, m.named(fresh("lock")).Lock().lease(60) as held:
             operations = holdfast.operations_of(holdfast.guarded(m.Namespace(), held))
