@@ -31,7 +31,6 @@ from .locks import WORKERS
 from .manager import Registry, check_standard_arguments
 from .namesakes import chosen_by, handler_or_namesake
 from .options import given as given_options, lifetime
-from .outages import tell
 from .protocol import Address, Settings, addresses_of, prefix_of
 from .proxy import HOST, Asked, Life
 from .times import Time, host_wait, in_seconds
@@ -88,10 +87,8 @@ class _Objects(Objects):
         return classes.get(type, classes[""])(line, None, make)
 
     def _hosted(self, typeid: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
-        if self._line.proxy_types.pop(typeid.removeprefix("worker:"), None):
-            tell("the proxy type of '%s' is not used, because its methods would block the event loop. Await the "
-                 "exposed methods, or use holdfast.Manager", typeid)
-        return self._make(typeid, given_options(args=list(args) or None, named=named or None))
+        made = self._make(typeid, given_options(args=list(args) or None, named=named or None))
+        return self._line.as_registered(made, typeid)
 
     def _is_offered(self, typeid: str) -> bool:
         """Whether a worker had a class of this name when the manager connected: a proxy is made without waiting."""
@@ -158,7 +155,7 @@ class Manager(Registry, States, _Objects):
         """The object with this name, of any type. Fails with NoSuchObject if there is none."""
         made = await self.host.find(name)
         at = Reference(made["type"], made["name"], made["incarnation"])
-        proxy = classes.get(proxy_type(at), classes[""])(self._line, None)
+        proxy = self._line.as_registered(classes.get(proxy_type(at), classes[""])(self._line, None), proxy_type(at))
         proxy._found((at, None, Asked("", {}, None, self._line.session.begun)))
         return proxy
 

@@ -13,6 +13,7 @@ from .aio_batches import OpenBatches
 from .aio_listeners import AsyncListeners
 from .aio_proxies import classes
 from .aio_proxy import pinned
+from .bypassed import WITH_ASYNCIO, without_own_code
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
@@ -119,7 +120,7 @@ class Connection:
         self.listeners = AsyncListeners(self)
         self.batches = OpenBatches(own)
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
-        self.proxy_types: Dict[str, Any] = {}  # those that the program has not been warned of yet
+        self.proxy_types: Dict[str, Any] = {}  # that the manager has registered
         self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
         self.turns: Dict[str, List[Any]] = {}  # of the objects whose calls wait for a comparison
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
@@ -132,7 +133,11 @@ class Connection:
         self.connecting: Optional["asyncio.Task[None]"] = None
 
     def _proxy(self, at: Reference) -> Any:
-        return pinned(classes.get(proxy_type(at), classes[""])(self, at))
+        return pinned(self.as_registered(classes.get(proxy_type(at), classes[""])(self, at), proxy_type(at)))
+
+    def as_registered(self, proxy: Any, typeid: str) -> Any:
+        """Makes a new proxy refuse what only its registered proxy type can do."""
+        return without_own_code(proxy, self.proxy_types.get(typeid.removeprefix("worker:")), WITH_ASYNCIO)
 
     def at(self, addresses: Tuple[Address, ...], key: bytes) -> None:
         """Says where the host is, if that was not known before."""

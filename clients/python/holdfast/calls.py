@@ -4,6 +4,7 @@ import re
 from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional
 from typing import Type, TypeVar, Union, overload
 
+from .bypassed import IN_BATCH, without_own_code
 from .comparisons import leave_to_host
 from .errors import BadArguments, HoldfastError, ObjectGone, StaleToken, Unknown
 from .protocol import IDEMPOTENCY_KEY, INCARNATION, Call
@@ -161,8 +162,7 @@ _collectors: Dict[Type[Any], Any] = {}
 def collecting(proxy: Any, batch: Any) -> Any:
     """The same proxy, whose calls are added to the batch."""
     if hasattr(getattr(proxy, "_id", None), "remote"):  # that of a registered class would call at once
-        proxy._id.without_proxy_type("batch")
-        proxy = proxy._id.remote
+        proxy = without_own_code(proxy._id.remote._with(), type(proxy).__bases__[0], IN_BATCH)
     kind = type(proxy)
     if kind not in _collectors:
         slots = ("_batch",) if hasattr(kind, "_making") else ("_batch", "_making")

@@ -125,6 +125,8 @@ def _workers_first(kind: type, typeid: str) -> Callable[..., Any]:
         if usual is None:
             return self._hosted(typeid, args, named)
         made = usual(self, *args, **named)
+        if hasattr(type(made), "_making"):  # a proxy for asyncio
+            return self._line.as_registered(made, typeid)
         return adapted(made, typeid) if type(made) in classes.values() else made
     return make
 

@@ -4,28 +4,29 @@ The classes they extend add what Python lacks: each operation of the type, by it
 # mypy: disable-error-code="no-any-return,override,misc"
 import array
 import contextlib
-import functools
-import itertools
+import sys
+import threading
 import time
+import weakref
 from abc import ABCMeta
 from collections.abc import MutableMapping, MutableSequence, MutableSet
 from multiprocessing import managers
+from types import FrameType
 from typing import TYPE_CHECKING
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
 from . import _operations as operations, natives
-from .actor_names import for_method, method_at
+from .actor_names import for_method, method_at, proxy_type
 from .arguments import entries_of, items_of, value_of
 from .consumer import Consumer
 from .dict_changes import DictChange, DictListening
-from .errors import HoldfastError, NoSuchOperation
+from .errors import Denied, HoldfastError, NoSuchOperation
 from .listeners import Outgoing, finish, may_pass_listener
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
 from .options import if_given
-from .outages import tell
-from .proxy import Proxy, classes
+from .proxy import Proxy, classes, found
 from .times import Span, Time, in_ms, wait_of
-from .unreadable import error_text
+from .unreadable import error_text, with_stand_ins
 from .values import encoded_named
 
 if TYPE_CHECKING:
@@ -41,16 +42,46 @@ QUICK_S = 10e-6  # less than any call takes, so such a step of a loop has neithe
 LONGEST_TEXT = 1 << 20  # at which the host cuts a repr
 
 
-@functools.lru_cache(maxsize=1)
-def _warn_of_changed_dict() -> None:
-    tell("a shared dict has changed its size during a loop, which got the keys from its start. multiprocessing would "
-         "raise RuntimeError. If the change is intended, loop over its keys()")
+class _Loop:
+    """A loop over a dict. As in CPython, it fails once the dict has another size."""
+
+    latest = threading.local()  # has the `begun` of each thread
+
+    def __init__(self, entries: Any, size: int, caller: Optional[FrameType]) -> None:
+        self.entries, self.size, self.place = entries, size, _place_in(caller)
+        self.is_copy = False
+        _Loop.latest.begun = weakref.ref(self)
+
+    @staticmethod
+    def note_length(entries: Any, caller: Optional[FrameType]) -> None:
+        """list() and sorted() ask for the length right after the iterator. They only copy the keys of one moment."""
+        loop = getattr(_Loop.latest, "begun", lambda: None)()
+        if loop is not None and loop.entries is entries and loop.place == _place_in(caller):
+            loop.is_copy = True
+
+    def over(self, keys: ListOf[Any], began: float) -> Iterator[Any]:
+        self.place, clock = None, time.perf_counter
+        for key in keys:
+            if clock() - began > QUICK_S:
+                self._check()
+            began = clock()
+            yield key
+        if clock() - began > QUICK_S:
+            self._check()
+
+    def _check(self) -> None:
+        if self.is_copy:
+            return
+        try:
+            size = self.entries._call("length")
+        except Denied:  # this user may only read the keys
+            size = len(self.entries._call("keys"))
+        if size != self.size:
+            raise RuntimeError("dictionary changed size during iteration; to loop over a copy, use its keys()")
 
 
-@functools.lru_cache(maxsize=1_000)
-def _warn_of_tested_method(kind: str, name: str) -> None:
-    tell("proxy.%s is always true, because this proxy of a %s takes every name for a method. Call a method that "
-         "returns the attribute, or register the class's proxy type with this manager", name, kind)
+def _place_in(frame: Optional[FrameType]) -> Optional[Tuple[int, int]]:
+    return None if frame is None else (id(frame), frame.f_lasti)
 
 
 def _text_of(proxy: Proxy) -> str:
@@ -196,8 +227,8 @@ class Array(_Sequence, operations.ArrayOperations, natives.Array):
     __slots__ = ()
 
     def __getitem__(self, index: Any) -> Any:
-        found = super().__getitem__(index)
-        return self._as_array(found) if type(found) is list else found
+        part = super().__getitem__(index)
+        return self._as_array(part) if type(part) is list else part
 
     def __add__(self, other: Any) -> ListOf[Any]:
         other = value_of(other)
@@ -217,6 +248,7 @@ class Dict(operations.DictOperations[K, V], natives.MutableMapping[K, V]):
     __str__ = _text_of
 
     def __len__(self) -> int:
+        _Loop.note_length(self, sys._getframe().f_back)
         return self._call("length")
 
     def __contains__(self, key: object) -> bool:
@@ -233,18 +265,9 @@ class Dict(operations.DictOperations[K, V], natives.MutableMapping[K, V]):
 
     def __iter__(self) -> Iterator[K]:
         keys = self._call("keys")
-        if type(keys) is not list or self._at.name[:1] != "~" or _warn_of_changed_dict.cache_info().currsize:
+        if type(keys) is not list:
             return iter(keys)
-        return itertools.chain(keys, self._after_loop(len(keys), self._line.session.last))
-
-    def _after_loop(self, size: int, last_call: int) -> Iterator[K]:
-        """Yields nothing. A loop that has made no call could as well have run before any change."""
-        try:
-            if self._line.session.last != last_call and len(self._with(_timeout=1.0)) != size:
-                _warn_of_changed_dict()
-        except HoldfastError:
-            pass  # the loop itself has succeeded
-        yield from ()
+        return _Loop(self, len(keys), sys._getframe().f_back).over(keys, time.perf_counter())
 
     def __reversed__(self) -> Iterator[K]:
         return iter(self._call("reversed"))
@@ -548,8 +571,24 @@ class _Method:
         self.object, self.name = object, name
 
     def __bool__(self) -> bool:
-        _warn_of_tested_method(self.object._at.type, self.name)
+        self._require_method()
         return True
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, (int, float, str, bytes)):
+            self._require_method()
+        return self is other
+
+    __hash__ = object.__hash__
+
+    def _require_method(self) -> None:
+        """The proxy takes every name for a method, but the program may mean an attribute."""
+        proxy = self.object
+        names = _methods_of(proxy) if proxy._line.waits and not hasattr(proxy, "_batch") else []
+        if _spelling(self.name) not in map(_spelling, names):
+            raise NoSuchOperation("'%s' is no known method of this %s, and this proxy cannot read attributes. Call a "
+                                  "method that returns it, or register the class's proxy type with this manager"
+                                  % (self.name, proxy._at.type))
 
     def __call__(self, /, *args: Any, **named: Any) -> Any:
         if may_pass_listener(self.object, args, named):
@@ -557,6 +596,28 @@ class _Method:
         if not named:
             return self.object._call(self.name, *args)
         return self.object._send(self.name, encoded_named(args, named))
+
+
+def _methods_of(proxy: Remote) -> ListOf[str]:
+    if not proxy_type(proxy._at):
+        actors: Any = found(proxy._line, "actor_classes", [proxy._at.type])
+        return [each["name"] for kind in actors for each in kind["operations"]]
+    described = description_of(proxy._with(_tail=""))  # without the overload of a method
+    return [*described.get("operations", ()), *described.get("renamed", {}).values()]
+
+
+def _spelling(name: str) -> str:
+    return name.replace("_", "").lower()
+
+
+def description_of(proxy: Any) -> Any:
+    """It has the arguments of the constructor, which this program may be unable to unpickle."""
+    try:
+        return proxy._with(_tail=proxy._tail + ',"overload":"$host"')._call("describe")
+    except Exception as error:  # whatever their classes do
+        if "_unopened" not in vars(error):
+            raise
+        return with_stand_ins(vars(error)["_unopened"])
 
 
 classes.update({

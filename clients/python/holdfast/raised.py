@@ -4,10 +4,9 @@ Nothing is imported, and no constructor of the program runs. The exception is a 
 import functools
 import inspect
 import sys
-from typing import Any, Dict, Optional, Tuple
+from typing import Any, Container, Dict, Optional, Tuple
 
 from .errors import Failed, HoldfastError, RemoteTraceback
-from .outages import tell
 from .unreadable import Unreadable, opened_apart, with_stand_ins
 from .values import Opener
 
@@ -28,22 +27,26 @@ def as_raised(failed: Failed, opener: Opener) -> Exception:
         args = opened_apart(sent.making[1], opener)
         state = {name: opened_apart(each, opener) for name, each in (sent.state or {}).items()
                  if name[:2] != "__" or name == "__notes__"}
-        readable = {name: each for name, each in state.items()
-                    if not isinstance(each, Unreadable) and name not in _OF_FAILED}
-        for name in _OF_FAILED:
-            if name in state and state[name] != getattr(failed, name):
-                _warn_of_hidden(kind.__name__, name)
-                break
+        readable = {name: each for name, each in state.items() if not isinstance(each, Unreadable)}
+        members = members_for(kind, failed, vars(failed).get("_attributes", {}), state)
         return rebuilt(also_failed(kind), failed.arguments if isinstance(args, Unreadable) else args,
-                       {**vars(failed), **readable}, failed.stack, failed.message) or failed
+                       {**members, **readable}, failed.stack, failed.message) or failed
     except Exception:  # it has no pickle or an unusual one, or its class refuses subclasses
         return failed
 
 
-@functools.lru_cache(maxsize=1_000)
-def _warn_of_hidden(kind: str, name: str) -> None:
-    tell("the attribute '%s' of a %s from a worker is that of holdfast.Failed, and not the exception's own. Rename it, "
-         "or give the manager instances=True if you trust all clients", name, kind)
+def members_for(kind: Any, failed: Failed, sent: Dict[str, Any], own: Container[str] = ()) -> Dict[str, Any]:
+    """The attributes of Failed must not hide those of the exception.
+
+    @param sent: its public attributes and properties
+    @param own: the names in its pickle"""
+    members = dict(vars(failed))
+    for name in _OF_FAILED:
+        if name in sent:
+            members[name] = sent[name]
+        elif name in own or hasattr(kind, name):
+            del members[name]
+    return members
 
 
 def as_remote_error(error: Exception) -> Exception:

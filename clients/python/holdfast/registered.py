@@ -13,13 +13,12 @@ from typing import Any, Dict, List, Optional, Tuple
 
 from ._operations import ObjectOperations
 from .actor_names import for_method, proxy_type
+from .bypassed import IN_PIPELINE, OF_HOST, without_own_code
 from .errors import Denied, HoldfastError, NoSuchOperation
 from .locks import WORKERS
-from .outages import tell
 from .protocol import prefix_of
-from .proxies import Remote, _Method
+from .proxies import Remote, _Method, description_of
 from .proxy import FIELDS, Life, Proxy, adapters, can_be_pickled, proxy_types_of
-from .unreadable import with_stand_ins
 from .values import encoded
 
 standard: Any = managers  # its type stubs lack most of what is used here
@@ -65,11 +64,6 @@ class _Ident(str):
             child = result._id.remote
             child._life = Life(child._line, child._at.name)
         return result
-
-    def without_proxy_type(self, where: str) -> None:
-        """Warns that the program's own methods of the proxy are passed over."""
-        if self.proxytype is not None and getattr(self.proxytype, "__module__", "") != managers.__name__:
-            _warn_of_passed_over(getattr(self.proxytype, "__name__", "of " + self.remote._at.type), where)
 
     def _ask_server(self, method: str) -> Any:
         """These are not operations of the object, because they show all of its state. They need the right to invoke."""
@@ -142,8 +136,7 @@ class RegisteredProxy(managers.BaseProxy, Proxy):
         remote = ident.remote._with(**changes)
         # The calls of a pipeline return answers, with which a proxy type cannot work. They must also stay in order.
         if hasattr(remote._line, "_unsent"):
-            ident.without_proxy_type("pipeline")
-            return remote
+            return without_own_code(remote, type(self).__bases__[0], IN_PIPELINE)
         return _made(remote, ident.proxytype, ident.described)
 
     def _holdfast_reference(self) -> Any:
@@ -172,14 +165,12 @@ def as_registered(proxy: Any, typeid: Optional[str] = None) -> Any:
     typeid = (typeid or proxy_type(at)).removeprefix("worker:")
     proxytype = types.get(typeid)
     if type(proxy) is not Remote:
-        if proxytype is not None and getattr(proxytype, "__module__", "") != managers.__name__:
-            _warn_of_built_in(typeid, at.type)
-        return proxy
+        return without_own_code(proxy, proxytype, OF_HOST % at.type)
     usual = standard.SyncManager._registry.get(typeid)
     if proxytype is None and (at.name[:1] != "~" or typeid not in types and usual is None):
         return proxy
     try:
-        whole = _description(proxy)
+        whole = description_of(proxy)
         described = {key: whole[key] for key in ("operations", "renamed", "in_worker", "returned_by") if key in whole}
     except HoldfastError:  # the call that has returned this proxy has run, so it must not fail
         described = {}
@@ -188,29 +179,7 @@ def as_registered(proxy: Any, typeid: Optional[str] = None) -> Any:
     return _made(proxy, proxytype, described) if proxytype or described and typeid in types else proxy
 
 
-def _description(proxy: Any) -> Any:
-    """It has the arguments of the constructor, which this program may be unable to unpickle."""
-    try:
-        return proxy._with(_tail=proxy._tail + ',"overload":"$host"')._call("describe")
-    except Exception as error:  # whatever their classes do
-        if "_unopened" not in vars(error):
-            raise
-        return with_stand_ins(vars(error)["_unopened"])
-
-
 adapters.append(as_registered)
-
-
-@functools.lru_cache(maxsize=1_000)
-def _warn_of_built_in(typeid: str, kind: str) -> None:
-    tell("the proxy type of '%s' is not used, because the object is the host's own %s. Attach a worker that offers "
-         "this class, or register it under another name", typeid, kind)
-
-
-@functools.lru_cache(maxsize=1_000)
-def _warn_of_passed_over(proxytype: str, where: str) -> None:
-    tell("the proxy type %s is not used in a %s, which calls the exposed methods directly. If you need the proxy's own "
-         "code, make the call outside", proxytype, where)
 
 
 def _opened(remote: Remote, proxytype: Any, described: Description) -> Any:

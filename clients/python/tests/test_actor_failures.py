@@ -254,6 +254,12 @@ class HostTest(InAWorld):
         WORLD.gate.set()
         self.assertEqual(1, self.clerk("f").work())
 
+    def test_the_proxy_of_an_actor_does_not_take_an_attribute_for_a_method_that_is_true(self) -> None:
+        self.work_with("w", Clerk)
+        clerk = self.m.actor("clerk", "tested")
+        self.assertTrue(clerk.hang)
+        self.assertRaisesRegex(AttributeError, "'fired' is no known method", bool, clerk.fired)
+
     @release
     def test_slow_methods_of_one_type_hold_up_no_other(self) -> None:
         class Other(Clerk, type="other_clerk"):

@@ -23,18 +23,44 @@ from .drop_in import Boss, Clerk, NoBudget, beside, call, office, throw
 from .equals import Color, Job, Level, Single, Suit, Tag, Version, Word, noon
 from .host import starts_hosts
 from .programs import LATEST_S, said_by
-from .test_released_managers import Invalid, Narrow, Tally
+from .test_released_managers import Invalid, Tally
 from .waiting import Inbox
 
 Office = office(holdfast.Manager)
 Office.register("Failing", throw)
 Office.register("Inbox", Inbox)
 Office.register("Hidden", Boss, create_method=False)
-Office.register("Narrowed", Tally, type("Narrowed", (Narrow,), {}))
 
 
-class Unusual(Invalid):
-    """No other test raises it, so its warning is the first."""
+class CountedProxy(managers.BaseProxy):
+    _exposed_ = ("add", "addOne")
+    two = property(lambda self: 2)
+
+    def add(self, log: Any) -> Any:
+        return self._callmethod("add", (log,))
+
+    def addOne(self) -> Any:
+        return 100 * self._callmethod("addOne")
+
+
+Office.register("Counted", Tally, CountedProxy)
+
+
+class Unusual(Exception):
+    type = "its own"
+
+    @property
+    def message(self) -> str:
+        return "its own"
+
+
+def forwards(head: str, body: str) -> bool:
+    """Whether a manager for asyncio calls `f` for a proxy type with this method."""
+    members: dict[str, Any] = {}
+    exec("def f(%s): %s" % (head, body), {}, members)
+    line = aio.Manager("127.0.0.1:1", b"never connected")._line
+    line.proxy_types = {"Own": type("Own", (managers.BaseProxy,), members)}
+    return not hasattr(type(line.as_registered(aio.Remote(line, None), "Own")), "f")
 
 
 def touch_at_exit(file: str) -> None:
@@ -216,15 +242,33 @@ class DifferencesTest(unittest.TestCase):
                     len(items)
         asyncio.run(with_asyncio())
 
-    def test_a_loop_over_a_dict_that_changes_goes_on_with_a_warning(self) -> None:
-        entries = self.m.dict(a=1, b=2)
-        with mock.patch.object(holdfast.proxies, "tell") as tell:
-            self.assertEqual([1, 2], [entries[key] for key in entries])
-        tell.assert_not_called()
-        with self.warns("changed its size during a loop"):
-            for key in entries:
-                del entries[key]
-        self.assertEqual(0, len(entries))
+    def test_a_loop_fails_if_its_dict_changes_its_size(self) -> None:
+        for number, m in enumerate((self.standard, self.m, self.m.named("looped"))):
+            with self.subTest(number):
+                entries, seen = m.dict(a=1, b=2), []
+                for key in entries:
+                    entries[key] += len(entries)
+                with self.assertRaisesRegex(RuntimeError, "changed size during iteration"):
+                    for key in entries:
+                        seen.append(entries.pop(key))
+                self.assertEqual([3], seen)
+                with self.assertRaises(RuntimeError):  # after its last key
+                    for _ in entries:
+                        entries["c"] = 1
+                keys = iter(entries)
+                entries.clear()
+                self.assertEqual(0, len(entries))
+                self.assertRaises(RuntimeError, next, keys)
+
+    def test_a_copy_of_the_keys_does_not_mind_other_writers(self) -> None:
+        entries, usual = self.m.dict(a=1), holdfast.proxies.Dict._call
+
+        def call_and_add(proxy: Any, *args: Any) -> Any:
+            result = usual(proxy, *args)
+            usual(proxy, "set", str(usual(proxy, "length")), 0)
+            return result
+        with mock.patch.object(holdfast.proxies.Dict, "_call", call_and_add):
+            self.assertEqual((["a"], ["1", "2", "a"]), (list(entries), sorted(entries)))
 
     def test_proxies_of_one_object_are_equal_and_show_its_name(self) -> None:
         boss = self.m.Boss()
@@ -242,19 +286,54 @@ class DifferencesTest(unittest.TestCase):
                 self.assertEqual((str(error), error.args, vars(error)), (str(each), each.args, vars(each)))
         self.assertRaisesRegex(TypeError, "not iterable", self.m.list, 1)
 
-    def test_an_exception_whose_attributes_are_hidden_says_so(self) -> None:
-        with self.warns("instances=True"):
-            self.assertRaises(Unusual, self.plain.Boss().run, throw, Unusual("no"))
+    def test_an_exception_keeps_the_attributes_whose_names_failed_also_has(self) -> None:
+        for error in Invalid("no"), Unusual("no"):
+            with self.assertRaises(type(error)) as caught:
+                self.plain.Boss().run(throw, error)
+            for each in caught.exception, pickle.loads(pickle.dumps(caught.exception)):
+                self.assertEqual(("its own", "its own", "no"), (each.type, each.message, str(each)))
+                self.assertIsInstance(each, holdfast.Failed)
+            self.assertIn("in throw", str(caught.exception.__cause__))
 
-    def test_a_proxy_type_that_is_passed_over_says_so(self) -> None:
-        clerk = self.m.Clerk()
-        with self.warns("ClerkProxy is not used"), self.m.pipeline() as later:
-            later(self.m.Boss()).salary()
-            later(clerk).fire()
-        with self.warns("Narrowed is not used"):
-            holdfast.batch(self.m.Narrowed()).__enter__()
-        with self.warns("proxy.fired is always true"):
-            self.assertTrue(self.plain.Clerk().fired)
+    def test_the_own_code_of_a_proxy_type_is_refused_where_it_cannot_run(self) -> None:
+        clerk, tally = self.m.Clerk(), self.m.Counted()
+        with self.m.pipeline() as later:
+            for refused in later(clerk).fire, lambda: bool(later(clerk).fired), later(tally).addOne, \
+                    lambda: later(tally).two:
+                self.assertRaisesRegex(TypeError, "proxy type .*Proxy, but a pipeline", refused)
+            first = later(tally).add(None)
+        self.assertRaisesRegex(TypeError, "ClerkProxy, but a batch", holdfast.batch(clerk).__enter__().fire)
+
+        async def with_asyncio() -> int:
+            kind = office(aio.Manager, False)
+            kind.register("Counted", proxytype=CountedProxy)
+            async with kind(self.m.address, self.m._host.key) as m:
+                made = m.named("counted").Counted()
+                await made
+                for each in m.Counted(), made, await m.find("counted"), await m.list([made]).get(0):
+                    self.assertRaisesRegex(TypeError, "CountedProxy, but its code would block", each.addOne)
+                self.assertRaisesRegex(TypeError, "'fired' did not run", bool, m.Clerk().fired)
+                return await made.add(None)
+        self.assertEqual((1, 1, False), (first.result(), asyncio.run(with_asyncio()), clerk.fired))
+
+    def test_only_a_method_that_forwards_its_call_unchanged_is_passed_over(self) -> None:
+        for head, body in (("self", "return self._callmethod('f')"), ("self", "self._callmethod('f', ())"),
+                           ("self, a, b", "'Text.'; return self._callmethod('f', (a, b))"),
+                           ("self, *a, **k", "return self._callmethod('f', a, k)")):
+            self.assertTrue(forwards(head, body), body)
+        for head, body in (("self", "return self._callmethod('g')"), ("self", "return self._callmethod('f') + 1"),
+                           ("self", "return self._callmethod('f', (1,))"), ("self, a", "self._callmethod('f')"),
+                           ("self, a=1", "self._callmethod('f', (a,))"), ("self, a", "self._callmethod('f', a)"),
+                           ("self, a, b", "self._callmethod('f', (b, a))"), ("self, *a", "self._callmethod('f', (a,))"),
+                           ("self, a", "self._callmethod('f', (a, None))"), ("self", "return self._callmethod('f')()"),
+                           ("self, a", "return self._callmethod('f'), a")):
+            self.assertFalse(forwards(head, body), body)
+
+    def test_an_attribute_is_not_taken_for_a_method_that_is_true(self) -> None:
+        clerk = self.plain.Clerk()
+        self.assertRaisesRegex(AttributeError, "'fired' is no known method", bool, clerk.fired)
+        self.assertRaisesRegex(AttributeError, "'name' is no known method", lambda: clerk.name == "ann")
+        self.assertTrue(clerk.fire and self.plain.Boss().cancel and self.plain.Boss().describe)
 
     def test_what_cpython_hides_works_with_a_warning(self) -> None:
         with self.warns("create_method=False"):

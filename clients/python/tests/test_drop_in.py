@@ -111,17 +111,21 @@ class TableTest(unittest.TestCase):
         self.shared.named("clerk").Clerk()
         self.assertIs(False, self.shared.find("clerk").fired)
 
-    def test_a_proxy_type_that_is_not_used_says_so(self) -> None:
+    def test_an_object_of_the_host_refuses_the_own_code_of_its_proxy_type(self) -> None:
+        class Folded(managers.DictProxy):
+            def __setitem__(self, key: str, value: Any) -> None:
+                super().__setitem__(key.lower(), value)
+
         kind = office(holdfast.Manager, False)
         kind.register("Namespace", proxytype=drop_in.ClerkProxy)
-        with kind(self.host.bridge, self.host.key) as m, self.assertLogs("holdfast") as logs:
-            m.Namespace()
-
-            async def make() -> None:
-                async with office(aio.Manager, False)(self.host.bridge, self.host.key) as other:
-                    await other.Clerk().fire()
-            asyncio.run(make())
-        self.assertEqual([True, True], ["is not used" in each for each in logs.output])
+        kind.register("folded", proxytype=Folded)
+        with kind(self.host.bridge, self.host.key) as m:
+            self.assertRaisesRegex(TypeError, "ClerkProxy, but the object is the host's own", m.Namespace().fire)
+            m.named("folded").dict(a=1)
+            for entries in m.folded(), pickle.loads(pickle.dumps(m.folded())):
+                with self.assertRaisesRegex(TypeError, "Folded, but the object is the host's own dict"):
+                    entries["B"] = 2
+                self.assertEqual({"a": 1}, entries.copy())
 
     def test_a_private_host_admits_nobody_else(self) -> None:
         self.assertRaises(holdfast.Denied, holdfast.Manager, self.private.address, b"the key of another program")

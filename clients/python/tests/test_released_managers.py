@@ -11,7 +11,7 @@ from typing import Any, Iterator
 
 import holdfast
 
-from .drop_in import LATEST_S, Boss, beside, throw
+from .drop_in import LATEST_S, Boss, NoBudget, beside, throw
 from .host import starts_hosts
 from .waiting import WORK_S, Account, ways_of
 
@@ -114,9 +114,9 @@ class ObjectsTest(unittest.TestCase):
 
     def test_a_failed_keeps_its_attributes(self) -> None:
         with self.assertRaises(holdfast.Failed) as caught:
-            self.plain.Boss().run(throw, Invalid("no"))
+            self.plain.Boss().run(throw, NoBudget("no"))
         error = caught.exception
-        self.assertEqual(("Invalid", "no", ("no",)), (error.type, error.message, error.arguments))
+        self.assertEqual(("NoBudget", "no", ("no",)), (error.type, error.message, error.arguments))
         self.assertIn("in throw", error.stack)
 
     def test_a_proxy_type_takes_nothing_away(self) -> None:

@@ -49,7 +49,6 @@ CLASSES = {
 
 # Not with holdfast.Manager.
 CLIENT = {
-    "WithManagerTestContainers.test_dict_iter": "iterates over the keys that the dict had when the iteration began",
     "WithManagerTestEvent.test_repr": "repr() of a proxy says its object's name and host",
     "WithManagerTestPool.test_make_pool": "wrong arguments of Pool() are a ValueError, not a RemoteError",
 }

@@ -15,7 +15,7 @@ import typing
 from typing import Any, Callable, Dict, Iterator, Optional, Set, Tuple
 
 from ...errors import Failed
-from ...raised import also_failed, loaded_error, rebuilt
+from ...raised import also_failed, loaded_error, members_for, rebuilt
 from ...values import PROTOCOL, Find, Getattr, Opener
 from .hints import hints_of, hints_of_class
 
@@ -246,7 +246,7 @@ def own_error(actor: Any, failed: Failed, opener: Opener) -> Exception:
     if kind is None and sent is not None:
         kind = loaded_error(*sent.origin.partition(" ")[::2])
         if kind is not None:
-            return _made(also_failed(kind), failed, sent, vars(failed)) or failed
+            return _made(also_failed(kind), failed, sent, members_for(kind, failed, plain)) or failed
     return kind not in (None, Failed) and _made(kind, failed, sent, plain) or failed
 
 
