@@ -84,9 +84,10 @@ class Share:
             raise Unavailable("this manager is closed")
         self._of_manager, self._shares, self._name, self._run = of_manager, shares, name, run
         self._instance, self._methods, self._type = instance, methods_of(instance, exposed), type(instance).__name__
-        if getattr(type(instance), "_concurrent_", False) is True:
-            tell("_concurrent_ has no effect on '%s': the methods of a shared instance run one at a time. If one waits "
-                 "for another caller, let its caller wait at a shared Queue or Event instead", name)
+        if inspect.getattr_static(instance, "_concurrent_", False) is True:
+            raise TypeError("this %s cannot be shared: it sets _concurrent_, but the methods of a shared instance run "
+                            "one at a time. Register its class instead. If no method waits for another caller, set "
+                            "_concurrent_ = False on the instance" % self._type)
         self._news: List[Task] = []  # that the host has sent since the latest method began
         self._pid, self._closing, self._running = os.getpid(), threading.Event(), threading.Lock()
         self._worker, self._incarnation = "", 0

@@ -165,11 +165,16 @@ class SharedInstancesTest(unittest.TestCase):
         asyncio.run(run())
 
     def test_it_warns_of_what_has_no_effect(self) -> None:
-        with self.assertLogs("holdfast") as logs, self.m.share("meeting", Meeting()):
+        with self.assertLogs("holdfast") as logs:
             self.m.share("sized", [], exposed=["__len__", "__str__"]).close()
-        self.assertEqual(2, len(logs.output))
-        self.assertIn("_concurrent_ has no effect", logs.output[0])
-        self.assertIn("cannot call __len__ of", logs.output[1])
+        self.assertEqual(1, len(logs.output))
+        self.assertIn("cannot call __len__ of", logs.output[0])
+
+    def test_it_refuses_an_instance_whose_methods_must_run_concurrently(self) -> None:
+        meeting = Meeting()
+        self.assertRaisesRegex(TypeError, "sets _concurrent_", self.m.share, "meeting", meeting)
+        meeting._concurrent_ = False
+        self.m.share("meeting", meeting).close()
 
     def test_it_ends_with_its_process_and_returns_after_a_freeze(self) -> None:
         program = ("import holdfast, sys; from tests.test_shared_instances import Employee\n"
