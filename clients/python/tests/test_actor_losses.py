@@ -98,7 +98,7 @@ class RoomTest(unittest.TestCase):
 
             def __init__(self) -> None:
                 self._notes: list[str] = []
-                self._mails, self.given, self.own, self.size = mails, given, Stats(), 5
+                self._mails, self.given, self.own, self.size = mails, given, Stats(), 0
 
             def _see(self, name: str, seen: list[str] = []) -> None:  # noqa: B006
                 seen.append(name)
@@ -115,8 +115,25 @@ class RoomTest(unittest.TestCase):
 
         with self.assertLogs("holdfast") as log:
             self.assertEqual([1, 2], [ActorKit(Hall, key).actor.join("ann") for key in (1, 2)])
-        self.assertCountEqual(["_members", "guests", "visits", "_notes", "_see(seen)", "stats", "own",
-                               "size"], [line.split("'")[1] for line in log.output])
+        self.assertCountEqual(["_members", "guests", "visits", "_notes", "_see(seen)", "stats", "own"],
+                              [line.split("'")[1] for line in log.output])
+
+    def test_a_first_value_that_only_init_gives_is_refused(self) -> None:
+        class Purse(Actor, type="purse"):
+            cents: int = 0
+
+            def __init__(self, first: int = 0) -> None:
+                self.cents = first
+
+            def add(self) -> int:
+                self.cents += 1
+                return self.cents
+
+        stored = ActorKit(Purse, 0).actor
+        self.assertEqual(1, stored.add())
+        Purse.use_factory(lambda: Purse(100))
+        self.assertRaisesRegex(TypeError, "__init__ of Purse sets 'cents'", ActorKit(Purse, 1).actor.add)
+        self.assertEqual(2, stored.add())
 
     def test_a_private_counter_is_refused(self) -> None:
         class Tickets(Actor, type="tickets"):

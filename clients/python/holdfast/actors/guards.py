@@ -364,9 +364,12 @@ class CacheWatch:
                                       % (name, fate))
 
 
-def warn_of_replaced(actor: Any, given: Dict[str, Any]) -> None:
-    """Call this when the actor has got its first state. @param given: its members before that"""
-    for name in attributes(type(actor)).keys() & given.keys():
+def refuse_replaced(actor: Any, given: Dict[str, Any], varying: Set[str]) -> None:
+    """Call this when the actor has got its first state.
+
+    @param given: its members before that
+    @param varying: the attributes whose default differs each time, which the __init__ of a dataclass also sets"""
+    for name in attributes(type(actor)).keys() & given.keys() - varying:
         if _is_data(given[name]) and _differ(given[name], getattr(actor, name)):
-            watch_of(type(actor)).warn(name, "__init__ sets '%s', but the state replaces that in each call. Give the "
-                                       "first value as the default in the class" % name)
+            raise TypeError("__init__ of %s sets '%s', but the state replaces that value. Give the first value as the "
+                            "default in the class. The call had no effect" % (type(actor).__name__, name))

@@ -25,7 +25,7 @@ from .data.values import PLAIN, attributes, cached
 from .entries import declared
 from .entries.entry_drafts import EntryEffects
 from .entries.entry_pages import Fetch
-from .guards import CacheWatch, instance_watch, members_of, warn_of_replaced, watch_of
+from .guards import CacheWatch, instance_watch, members_of, refuse_replaced, watch_of
 from .late import Remains
 from .own_errors import error_in as error_in
 from .paths import check_indexes
@@ -179,8 +179,8 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     is_thorough = shared.is_thorough(name) or is_test
     own = instance_watch(actor, shared, is_thorough)
     caches = CacheWatch(actor) if is_thorough else None
-    if given and is_thorough:
-        warn_of_replaced(actor, given)
+    if given:
+        refuse_replaced(actor, given, _made_anew(kind))
     begun = shared.begin(is_thorough)
     unawaited = Unawaited()
     try:
