@@ -346,6 +346,35 @@ class VersionsTest(DeployingCase):
                 self.assertEqual([repr(line)] * 2, [kit.actor.same(each) for each in (data, line)])
                 self.assertEqual([], kit.warnings())
 
+    def test_an_argument_is_refused_if_the_chosen_member_of_a_union_drops_a_field(self) -> None:
+        kit = holdfast.ActorKit(self.load("""
+            from pydantic import BaseModel
+            class Cash(BaseModel):
+                cents: int
+            class Card(Cash):
+                fee: int
+            class Line(BaseModel):
+                paid: list[Union[Cash, Card]]
+            """, BOOK + "    def same(self, line: Line) -> str: return repr(line.paid)").Book, 1)
+        with self.assertRaisesRegex(TypeError, r"'line.paid.1' fits no member.* drops a field"):
+            kit.actor.same({"paid": [{"cents": 1}, {"cents": 1, "fee": "much"}]})
+        self.assertEqual("[Card(cents=1, fee=2)]", kit.actor.same({"paid": [{"cents": 1, "fee": "2"}]}))
+        self.assertEqual([], kit.warnings())
+
+    def test_no_constraint_is_skipped(self) -> None:
+        def book(hint: str) -> Any:
+            return holdfast.ActorKit(self.load(
+                "from pydantic import EmailStr\nfrom annotated_types import Gt, MaxLen\nclass Own: pass",
+                MODEL + " pass", BOOK + "    def take(self, given: %s) -> int: return 1" % hint).Book, 1).actor
+        take = book("Annotated[list[Union[int, Own]], MaxLen(1)]").take
+        self.assertEqual(1, take([1]))
+        self.assertRaisesRegex(TypeError, "at most 1 item", take, [1, 2])
+        take = book("Annotated[int, Gt(0)]").take
+        with mock.patch.dict(sys.modules, pydantic=None):
+            self.assertRaisesRegex(TypeError, "cannot be checked.* Install pydantic", take, -1)
+        with mock.patch.dict(sys.modules, email_validator=None):
+            self.assertRaisesRegex(TypeError, "cannot be checked", book("list[EmailStr]").take, ["no address"])
+
     def test_nested_models_with_aliases_in_a_union_follow_the_rule(self) -> None:
         models = """
             from pydantic import BaseModel, Field

@@ -73,37 +73,54 @@ class Constraints:
     @functools.cached_property
     def _adapter(self) -> Any:
         try:
-            return importlib.import_module("pydantic").TypeAdapter(self._annotated)
-        except Exception as error:  # pydantic is not installed, or does not know a class in it
-            tell("the constraints of %s are not checked: %s", self._annotated, type(error).__name__)
-            return None
+            pydantic = importlib.import_module("pydantic")
+            try:
+                return pydantic.TypeAdapter(self._annotated)
+            except pydantic.PydanticSchemaGenerationError:  # it does not know a class in it
+                return pydantic.TypeAdapter(self._annotated, config={"arbitrary_types_allowed": True})
+        except Exception as error:  # whatever a mark does
+            raise TypeError("its constraints cannot be checked (%s: %.300s). Install pydantic and what these marks "
+                            "need in the worker, or remove them" % (type(error).__name__, error)) from error
 
     def checked(self, value: Any) -> Any:
         """The value as the marks leave it. @raises Exception: Invalid, or whatever a validator raises"""
-        if self._adapter is None:
-            return value
+        adapter = self._adapter
         with invalid_if_refused("the value"):
-            return self._adapter.validate_python(value)
+            return adapter.validate_python(value)
 
 
 def constraints_in(hint: Any) -> Optional[Constraints]:
     def has_marks(part: Any) -> bool:
-        return not isinstance(part, type) and type(part).__module__.partition(".")[0] in (
+        return _lacks_package(part) or not isinstance(part, type) and type(part).__module__.partition(".")[0] in (
             "annotated_types", "pydantic") or any(map(has_marks, typing.get_args(part)))
     return Constraints(hint) if has_marks(hint) else None
 
 
+def _is_of_pydantic(kind: Any) -> bool:
+    return hasattr(kind, "__get_pydantic_core_schema__") and any(
+        base.__module__.startswith("pydantic") for base in kind.__mro__)
+
+
+def _lacks_package(part: Any) -> bool:
+    """Such as EmailStr without its optional package. No conversion validates its values."""
+    if not isinstance(part, type) or hasattr(part, "model_fields") or not _is_of_pydantic(part):
+        return False
+    try:
+        importlib.import_module("pydantic").TypeAdapter(part)
+        return False
+    except Exception as error:  # its conversion reports the others
+        return isinstance(error, ImportError)
+
+
 def model_form(kind: Any) -> Optional[Form]:
     """None unless the class is one of pydantic 2, or extends one."""
-    if not hasattr(kind, "__get_pydantic_core_schema__") or not any(
-            base.__module__.startswith("pydantic") for base in kind.__mro__):
+    if not _is_of_pydantic(kind):
         return None
     if kind is importlib.import_module("pydantic").BaseModel:  # it has no fields, so it would drop all data
         return None
     try:
         model = _Model(kind)
-    except ImportError as missing:  # such as EmailStr without its optional package, whose values are plain text
-        tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
+    except ImportError:  # its stored values are plain data, and Constraints refuses new ones
         return None
     return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own,
                 write_without=model.write_without, write_all=model.write_all, show=model.show)

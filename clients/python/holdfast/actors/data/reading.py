@@ -10,7 +10,7 @@ import contextlib
 import copy
 import enum
 import operator
-from typing import Any, Callable, Dict, FrozenSet, List, NamedTuple, Optional, Sequence, Tuple, Type
+from typing import Any, Callable, Dict, FrozenSet, Iterable, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Type
 
 from ...notes import names_in, note_in, note_of, without_note
 from .formerly import former_names
@@ -201,6 +201,7 @@ class Fitting:
         self._passing: Callable[[Shape], FrozenSet[type]] = _ACCEPTS  # the types that need no closer look
         self._fits = FIT
         self.is_of_other_version = False  # then nothing may stay plain data
+        self._undecided: Dict[int, Tuple[Any, Choice, Place]] = {}  # by their ids: dicts whose member pydantic chooses
         self._left_to_models = 0  # counts the misfits that a model has to validate
         self._instances: Dict[int, Any] = {}  # that have been visited: a pickle may have cycles
         self._failed: Dict[Tuple[int, Shape], Any] = {}  # keeps nested unions from taking exponential time
@@ -216,7 +217,11 @@ class Fitting:
         except RecursionError:
             self._doubt(self._checks_types, shape, place, "is nested too deeply to be checked; flatten it")
         if fitted is data or self._checks_names or self.is_of_other_version:
-            return self._converted(fitted, hint, place, convert)
+            value = self._converted(fitted, hint, place, convert)
+            for _, union, at in self._undecided.values():  # it is in a set, or a validator has moved it
+                raise Misfit(self._text(at, "fits no member of %s exactly, so pydantic may choose one that drops a "
+                                        "field; correct it, or give the union a discriminator" % union.name))
+            return value
         with contextlib.suppress(Misfit):
             return self._converted(fitted, hint, place, convert, may_stay_plain=False)
         return self._converted(data, hint, place, convert)  # what stays plain must stay whole
@@ -224,12 +229,15 @@ class Fitting:
     def _converted(self, data: Any, hint: Any, place: Place, convert: Convert, may_stay_plain: bool = True) -> Any:
         token = must_fit.set(self._checks_types or self.is_of_other_version or not may_stay_plain)
         try:
-            return convert(data, hint)
+            value = convert(data, hint)
         except Exception as error:  # whatever a class does
             why = error if type(error) in (TypeError, ValueError, Invalid) else repr(error)
             raise Misfit(self._text(place, "does not fit its annotation: %s" % why)) from error
         finally:
             must_fit.reset(token)
+        if self._undecided:
+            self._require_whole(data, value)
+        return value
 
     def fit(self, data: Any, shape: Shape, place: Place) -> Any:
         if type(data) in self._passing(shape) or shape is ANYTHING:
@@ -555,7 +563,7 @@ class Fitting:
         for member in candidates if len(candidates) > 1 else ():
             if (id(data), member) not in self._failed:
                 trial = copy.copy(self)
-                trial._checks_types, trial._instances = True, dict(self._instances)
+                trial._checks_types, trial._instances, trial._undecided = True, dict(self._instances), {}
                 try:
                     fitted = trial.fit(data, member, place)
                     if trial._left_to_models == self._left_to_models:
@@ -563,12 +571,23 @@ class Fitting:
                 except Misfit:
                     pass
                 self._failed[id(data), member] = data
-        if shape.in_model and type(data) is dict and self._is_call and self._checks_types and any(
-                isinstance(each, Record) and not each.keeps_unknown and data.keys() - each.spellings.keys()
-                for each in candidates[1:]):
-            self.risk = self.risk or self._text(place, "fits no member of %s exactly, so pydantic may choose one that "
-                                                "drops a field; give the union a discriminator" % shape.name)
-        return self.fit(data, candidates[0], place) if candidates else self._wrong_type(data, shape, place)
+        fitted = self.fit(data, candidates[0], place) if candidates else self._wrong_type(data, shape, place)
+        if shape.in_model and type(fitted) is dict and self._is_call and self._checks_types and any(
+                isinstance(each, Record) and not each.keeps_unknown and fitted.keys() - each.spellings.keys()
+                for each in candidates[1:]) and not self._reader.only_looks:
+            self._undecided[id(fitted)] = fitted, shape, place
+        return fitted
+
+    def _require_whole(self, data: Any, value: Any) -> None:
+        """Looks which member of each undecided union pydantic has chosen. @param value: made of this data"""
+        pairs = [(part, made) for part, made in _side_by_side(data, value) if id(part) in self._undecided]
+        for part, made in pairs:
+            if _has_dropped(part, made):
+                _, union, place = self._undecided[id(part)]
+                raise Misfit(self._text(place, "fits no member of %s exactly, and pydantic would choose one that drops "
+                                        "a field; correct it, or give the union a discriminator" % union.name))
+        for part, _ in pairs:
+            self._undecided.pop(id(part), None)
 
     def _member(self, whole: Any, given: str, data: Any, shape: Choice, place: Place) -> Any:
         """@param whole: the data with its tag, or an instance"""
@@ -591,6 +610,35 @@ FIT: Dict[type, Callable[[Fitting, Any, Any, Place], Any]] = {
     Scalar: Fitting._scalar, Constants: Fitting._constant, Items: Fitting._items, Pairs: Fitting._pairs,
     Described: lambda fitting, data, shape, place: data,
     Alias: Fitting._alias, Choice: Fitting._choice, Record: Fitting._record}
+
+
+def _side_by_side(data: Any, value: Any) -> Iterator[Tuple[Dict[Any, Any], Any]]:
+    """Each dict in the data, with what it has become."""
+    if hasattr(type(value), "__pydantic_root_model__") and value.__pydantic_root_model__:
+        value = value.root
+    pairs: Iterable[Tuple[Any, Any]] = ()
+    if type(data) is dict:
+        yield data, value
+        if is_tagged(data) and not isinstance(value, dict):
+            pairs = [(data["value"], value)]
+        elif isinstance(shape := shape_of(type(value)), Record):
+            pairs = [(part, getattr(value, shape.spellings[name].attribute, None))
+                     for name, part in data.items() if name in shape.spellings]
+        elif isinstance(value, dict):
+            pairs = ([(part, value[key]) for key, part in data.items()] if data.keys() <= value.keys()
+                     else zip(data.values(), value.values()))
+    elif type(data) in (list, tuple) and isinstance(value, (list, tuple, collections.deque)):
+        pairs = zip(data, value)
+    for part, made in pairs:
+        yield from _side_by_side(part, made)
+
+
+def _has_dropped(data: Dict[Any, Any], value: Any) -> bool:
+    names, shape = without_note(data).keys(), shape_of(type(value))
+    if isinstance(value, dict):
+        return len(value) < len(names)
+    return isinstance(shape, Record) and not (shape.keeps_unknown or shape.rewrites_input) and bool(
+        names - shape.spellings.keys() - shape.computed.keys())
 
 
 def _distance(data: Any, member: Shape) -> Optional[int]:
