@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -233,6 +234,18 @@ class BridgeCallsTest extends BridgeHost {
     until("the end of the waiting call", Duration.ofSeconds(10), () -> waiting(other, "left-waiting") == 0);
     other.call("left-waiting", new JsonObject().put("op", "put").put("args", new JsonArray().add("item")));
     assertThat(other.call("left-waiting", new JsonObject().put("op", "get"))).isEqualTo("item");
+  }
+
+  @Test
+  void aCallThatMeetsItsEndedSessionIsAnOutageAndNoDenial() {
+    RawClient client = stranger();
+    String session = client.authenticate(new JsonObject()).getString("session");
+    client.create("lock", "after-the-end");
+    await(host().sessions().end(host().sessions().find(session))); // its connection has not heard of that
+    JsonObject error = client.ask("holdfast.object.after-the-end", new JsonObject().put("op", "acquire").put("call", 1))
+        .getJsonObject("error");
+    assertThat(error.getString("code")).isIn("Unavailable", "Unknown");
+    assertThat(error.getString("message")).contains("session", "has ended");
   }
 
   @Test
