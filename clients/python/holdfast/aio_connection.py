@@ -9,9 +9,11 @@ from collections import deque
 from typing import Any, Callable, Deque, Dict, Iterable, List, Optional, Tuple
 
 from .actor_names import proxy_type
+from .aio_batches import OpenBatches
 from .aio_listeners import AsyncListeners
 from .aio_proxies import classes
 from .aio_proxy import pinned
+from .bypassed import WITH_ASYNCIO, without_own_code
 from .errors import Cancelled, Denied, HoldfastError, NotOwner, Unavailable, Unknown
 from .lanes import SMALL_BYTES
 from .lookout import POLL_S, Lookout
@@ -116,8 +118,9 @@ class Connection:
         self.dropped: Deque[str] = deque()
         self.keeper = _Keeper()
         self.listeners = AsyncListeners(self)
+        self.batches = OpenBatches(own)
         self.offered: Tuple[str, ...] = ()  # the classes of workers, if the manager has asked for them
-        self.proxy_types: Dict[str, Any] = {}  # those that the program has not been warned of yet
+        self.proxy_types: Dict[str, Any] = {}  # that the manager has registered
         self.unmade: Dict[str, Callable[[], Any]] = {}  # makes each named object that was only asked for
         self.turns: Dict[str, List[Any]] = {}  # of the objects whose calls wait for a comparison
         self.on_lost: List[Callable[[], None]] = []  # called when what the session held is lost
@@ -130,7 +133,11 @@ class Connection:
         self.connecting: Optional["asyncio.Task[None]"] = None
 
     def _proxy(self, at: Reference) -> Any:
-        return pinned(classes.get(proxy_type(at), classes[""])(self, at))
+        return pinned(self.as_registered(classes.get(proxy_type(at), classes[""])(self, at), proxy_type(at)))
+
+    def as_registered(self, proxy: Any, typeid: str) -> Any:
+        """Makes a new proxy refuse what only its registered proxy type can do."""
+        return without_own_code(proxy, self.proxy_types.get(typeid.removeprefix("worker:")), WITH_ASYNCIO)
 
     def at(self, addresses: Tuple[Address, ...], key: bytes) -> None:
         """Says where the host is, if that was not known before."""
@@ -205,10 +212,20 @@ class Connection:
         call.wake = self.loop.create_future()
         if self.dropped:
             self._drop()
-        if not self.listeners.holds_back(call):
+        is_held = (call.objects or self.batches.queues) and self.batches.holds_back(call)
+        if not is_held and not self.listeners.holds_back(call):
             self.enqueue(call)
         if call.deadline is not None and not call.sent:
             self._watch_deadline(call, call.deadline)
+
+    def pass_on(self, call: Call) -> None:
+        """Sends a call for which no earlier batch is in the way any more."""
+        if call.errand:
+            self._start(call)
+        elif call.deadline is not None and time.monotonic() >= call.deadline:
+            raise too_late(call)
+        elif not self.listeners.holds_back(call):
+            self.enqueue(call)
 
     def _watch_deadline(self, call: Call, deadline: float) -> None:
         """Until the call is sent, the host cannot do that."""
@@ -381,7 +398,9 @@ class Connection:
         ident, late = session.id, session.may_have_ended()
         call.wake = self.loop.create_future()
         call.wake.add_done_callback(lambda _: None if call.error is None else refused())
-        self._see_through(call)
+        call.errand = True
+        if not self.batches.holds_back(call):
+            self._start(call)
         await asyncio.wait([call.wake], timeout=self.settings.patience)
         if call.error is not None:
             if not owned or session.id == ident:
@@ -553,6 +572,9 @@ class Connection:
                 break
             self._end(oldest, error)
         self.listeners.expire()
+        for call in self.batches.unsent():
+            if (error := session.overdue(call, self.away_since)) is not None:
+                self._end(call, error)
         self._fail(lambda call: session.overdue(call, self.away_since))
         self.go_on()
         silence = self._silence()
@@ -577,6 +599,9 @@ class Connection:
     async def close(self) -> None:
         """Ends the session: the host releases all that it holds. Calls that still wait fail."""
         try:
+            until = time.monotonic() + min(GOODBYE_S, self.settings.patience)
+            while self.batches.unsent() and self.stream is not None and time.monotonic() < until:
+                await asyncio.sleep(0.002)
             if not self.closed:
                 await self.listeners.send_all(min(GOODBYE_S, self.settings.patience))
         finally:
