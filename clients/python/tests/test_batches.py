@@ -112,16 +112,14 @@ class BatchesTest(unittest.TestCase):
                 call.answer(amount)
             self.assertEqual([6, [11, 5], 2], client.result())
 
-    def test_the_calls_of_many_tasks_see_the_batches_before_them(self) -> None:
+    def test_many_tasks_see_their_batches_and_calls_in_order(self) -> None:
         async def program() -> List[Any]:
             async with aio.Manager(HOST, KEY) as m:
                 counters = [await m.Counter() for _ in range(4)]
                 return await asyncio.gather(*(call for _ in range(200) for call in (
                     add_to_all(m, True, *counters), *(each.get() for each in counters))))
-        ends = asyncio.run(program())
-        for at in range(0, len(ends), 5):
-            self.assertEqual([at + 5] * 4, ends[at])
-            self.assertGreaterEqual(min(ends[at + 1:at + 5]), at + 5)
+        self.assertEqual([each for total in range(5, 1_001, 5) for each in ([total] * 4, *[total] * 4)],
+                         asyncio.run(program()))
 
     def test_the_operations_of_a_namespace_keep_its_guard(self) -> None:
         with holdfast.Manager(HOST, KEY) as m, m.named(fresh("lock")).Lock().lease(60) as held:

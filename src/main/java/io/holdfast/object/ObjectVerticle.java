@@ -10,6 +10,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
 import io.holdfast.object.batch.JoinCall;
+import io.holdfast.object.batch.JointTurn;
 import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ContextReplies;
@@ -272,6 +273,9 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     OperationContext.trace(code, call, runtime.type());
     if (!lasts && !(call instanceof JoinCall)) {
       call.rescuedBy(this);
+    }
+    if (call.operation().equals(JointTurn.OPERATION)) {
+      HandoffBatch.now(); // or the batch could reach its further objects before the calls that came ahead of it
     }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));
