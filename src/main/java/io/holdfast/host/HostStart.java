@@ -33,6 +33,12 @@ final class HostStart {
     if (platform.network().isPresent() && (options.getData() != null || options.getJournal() instanceof DiskJournal)) {
       return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
           + "DiskJournal would belong to it alone; deploy a HostVerticle, which opens one from its config"));
+    } else if (platform.network().isEmpty() && vertx.isClustered()
+        && (options.getData() != null || options.getJournal().durable())) {
+      return Future.failedFuture(new IllegalArgumentException("a host with a journal of its own cannot start on a "
+          + "clustered Vert.x, because each node would have its own locks and objects. To share them, deploy "
+          + "HostVerticle.voter(data, voters) on each node (see docs/verticles.md). To keep them apart, start the host "
+          + "on a Vert.x instance that is not clustered"));
     }
     return offEventLoop(vertx, () -> read(options, VertxHost.of(vertx).recipes()));
   }
@@ -84,11 +90,5 @@ final class HostStart {
         }
       });
     }
-  }
-
-  static void warnOfSharingNothing() {
-    log.warn("this host shares nothing with the other nodes of its Vert.x cluster, because it has a journal of its "
-        + "own: each node has its own locks and objects. To share them, deploy HostVerticle.voter(data, voters) on "
-        + "each node (see docs/verticles.md)");
   }
 }

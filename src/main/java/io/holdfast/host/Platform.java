@@ -102,13 +102,9 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     return new Network(nodeId, network.members(), network);
   }
 
-  /** A journal on disk belongs to one host, which therefore stays alone. */
+  /** A journal on disk belongs to one host, which gets no network, so that {@link HostStart} refuses it. */
   private static Optional<Network> withOtherManager(VertxInternal vertx, Scheduler clock, boolean isDurable) {
-    if (isDurable) {
-      HostStart.warnOfSharingNothing();
-      return Optional.empty();
-    }
-    return Optional.of(asGuest(vertx, clock, new ManagerMembers(vertx, clock)));
+    return isDurable ? Optional.empty() : Optional.of(asGuest(vertx, clock, new ManagerMembers(vertx, clock)));
   }
 
   /** An id that nobody can guess. */

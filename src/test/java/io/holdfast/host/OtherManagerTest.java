@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -16,7 +17,6 @@ import io.holdfast.host.link.Transport;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
-import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Wait;
 import io.holdfast.types.Grant;
@@ -99,13 +99,11 @@ class OtherManagerTest {
   }
 
   @Test
-  void hostWithJournalOfItsOwnStartsAndWarnsThatItSharesNothing(@TempDir Path data) {
-    try (LogLines log = new LogLines(Host.class).quiet()) {
-      Vertx vertx = cluster.join("a");
-      await(Host.start(vertx, new HostOptions().setData(data)));
-      assertThat(takes(client(vertx), "lock")).isTrue();
-      assertThat(log.messages()).singleElement().asString().contains("shares nothing", "HostVerticle");
-    }
+  void hostWithJournalOfItsOwnIsRefusedBecauseItWouldShareNothing(@TempDir Path data) {
+    Vertx vertx = cluster.join("a");
+    assertThatThrownBy(() -> await(Host.start(vertx, new HostOptions().setData(data))))
+        .hasMessageContainingAll("its own locks", "HostVerticle.voter");
+    assertThat(data).isEmptyDirectory();
   }
 
   @Test
