@@ -25,10 +25,8 @@ import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.batch.JointTurn;
 import io.holdfast.types.pool.SharedPool;
-import io.holdfast.value.IntValue;
 import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,14 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Lets those calls of users pass that their permissions allow, before they are sent on their way. Calls of everybody
  * else never come here: whoever has the shared key or runs in a JVM of the cluster is trusted. Thread-safe.
  */
-record AccessFilter(Router router, LocalObjects objects, ObjectService host, Connections sessions) {
+record AccessFilter(Router router, LocalObjects objects, ObjectService host, Connections sessions,
+    CheckedCalls order) {
   /** The most objects that one call of a user can pass as proxies. */
   private static final int MOST_PASSED = 10_000;
 
@@ -52,36 +50,35 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     Session session = call.caller().session() == null ? null : sessions.find(call.caller().session());
     if (call.target().name().isEmpty()) {
       router.callHost(call, user, session);
-      return;
+    } else {
+      order.forward(call, user, check(call, user, session));
     }
+  }
+
+  /** Gives the call to route, or fails with the refusal. */
+  private Future<Call> check(Call call, Principal user, Session session) {
     call.passesWith(rightsOf(user, session, call));
     // Not in pass(), because a planned call runs in a session that others share. A guard would change the object.
     if (session != null && call.guard() == null && (user.mayPutBack(call.target().name(), call.operation())
         || ReferenceNames.isBookkeeping(call.operation())
             && (user.mayUse(call.target().name()) || session.hasMade(call.target().name())))) {
-      router.call(call);
-      return;
+      return Future.succeededFuture(call);
     }
     List<ObjectCall> later;
     try {
       if (call.operation().equals(JointTurn.OPERATION)) {
-        batch(call, user, session);
-        return;
+        return batch(call, user, session);
       }
       later = host.types.callsIn(call);
     } catch (HoldfastException malformed) {
-      call.fail(malformed);
-      return;
+      return Future.failedFuture(malformed);
     }
     if (OwnOperations.hideStack(user, call.target().name(), call.operation())) {
       call.hideStack();
     }
-    if (later.isEmpty()) {
-      pass(call, user, session, router::call);
-    } else {
-      Future.all(later.stream().map(one -> mayMake(one, call, user, session)).toList())
-          .onSuccess(all -> pass(call, user, session, router::call)).onFailure(e -> call.fail((HoldfastException) e));
-    }
+    return later.isEmpty() ? pass(call, user, session)
+        : Future.all(later.stream().map(one -> mayMake(one, call, user, session)).toList())
+            .compose(all -> pass(call, user, session));
   }
 
   private PassedRights rightsOf(Principal user, Session session, Call call) {
@@ -102,11 +99,10 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
   }
 
   /** A batch over several objects may be made by whoever may make each of its calls, whatever their arguments. */
-  private void batch(Call call, Principal user, Session session) {
-    Future.all(JointTurn.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session)).toList())
-        .onSuccess(calls -> router.call(Router.inPlaceOf(call, call.data().asking(call.target(), call.operation(),
-            JointTurn.arguments(calls.list())))))
-        .onFailure(e -> call.fail((HoldfastException) e));
+  private Future<Call> batch(Call call, Principal user, Session session) {
+    return Future.all(JointTurn.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session))
+        .toList()).map(calls -> Router.inPlaceOf(call, call.data().asking(call.target(), call.operation(),
+            JointTurn.arguments(calls.list()))));
   }
 
   /** @return the call for the object that was looked at alone */
@@ -118,56 +114,45 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
       batch.hideStack();
     }
     if (host.types.planCalls(one.op())) {
-      call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
-          + "because it plans calls; make it alone"));
-    } else {
-      pass(call, user, session, allowed -> allowed.succeed(Value.of(allowed.target().incarnation())));
+      return Future.failedFuture(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over "
+          + "several objects, because it plans calls; make it alone"));
     }
-    return call.answer().map(life -> one.at(((IntValue) life).value()));
+    return pass(call, user, session).map(allowed -> one.at(allowed.target().incarnation()));
   }
 
   /** A call that an object is asked to make later. @return fails as it would if the user made it now */
-  private Future<Value> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
+  private Future<Call> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
     PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
         asked.caller());
     if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION)
         || !host.types.callsIn(call).isEmpty()) {
-      call.fail(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only calls of "
-          + "objects, and none that plan others"));
-    } else {
-      pass(call, user, session, allowed -> allowed.succeed(Value.none()));
+      return Future.failedFuture(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only "
+          + "calls of objects, and none that plan others"));
     }
-    return call.answer();
+    return pass(call, user, session);
   }
 
-  /** @param next gets the call if the user may make it */
-  private void pass(Call call, Principal user, Session session, Consumer<Call> next) {
+  /** Gives the call if the user may make it. */
+  private Future<Call> pass(Call call, Principal user, Session session) {
     String name = call.target().name();
     if (session != null && session.hasMade(name)) {
-      next.accept(call);
-      return;
+      return Future.succeededFuture(call);
     }
     Set<String> operations;
     try {
       operations = operations(call);
     } catch (HoldfastException malformed) {
-      call.fail(malformed);
-      return;
+      return Future.failedFuture(malformed);
     }
     boolean dependsOnCall = false;
     for (String operation : operations) {
       Decision decision = OwnOperations.decide(user, name, operation);
       if (decision == Decision.DENIED) {
-        call.fail(denied(user, name, operation));
-        return;
+        return Future.failedFuture(denied(user, name, operation));
       }
       dependsOnCall |= decision == Decision.DEPENDS_ON_CALL;
     }
-    if (dependsOnCall) {
-      passIfDetailsAllow(call, user, operations, next);
-    } else {
-      next.accept(call);
-    }
+    return dependsOnCall ? passIfDetailsAllow(call, user, operations) : Future.succeededFuture(call);
   }
 
   /** Uses only what this host knows of the class, because a refused call must cause no work elsewhere. */
@@ -202,24 +187,23 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     return ofBatch.isEmpty() ? Set.of(ReferenceNames.methodOf(call.operation())) : ofBatch;
   }
 
-  private void passIfDetailsAllow(Call call, Principal user, Set<String> operations, Consumer<Call> next) {
+  private Future<Call> passIfDetailsAllow(Call call, Principal user, Set<String> operations) {
     String name = call.target().name();
     ObjectVerticle local = objects.running(name);
     if (local != null) {
       TypeModel ofRecipe = local.standing() == null ? null : host.modelOfRecipe(name); // its instance may be coming
       TypeModel model = ofRecipe != null ? ofRecipe : local.runtime().type().model();
-      passIfAllowed(call, user, operations, local.runtime().type().name(), model, local.runtime().incarnation(),
-          next);
-      return;
+      return passIfAllowed(call, user, operations, local.runtime().type().name(), model,
+          local.runtime().incarnation());
     }
-    host.find(name).onSuccess(found -> passIfAllowed(call, user, operations, found.type(),
-        host.model(found), found.incarnation(), next))
-        .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
+    return host.find(name).compose(
+        found -> passIfAllowed(call, user, operations, found.type(), host.model(found), found.incarnation()),
+        e -> Future.failedFuture(HoldfastException.ofCallNotMade(e)));
   }
 
   /** @param model null when this node does not know the type: then nothing is known to read but what always does */
-  private void passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
-      long incarnation, Consumer<Call> next) {
+  private Future<Call> passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
+      long incarnation) {
     for (String operation : operations) {
       OperationModel declared = ReferenceNames.childCalledBy(call.operation()) != null ? null // it may write
           : declared(CommonNames.mayMeanMethod(call.data()) ? model : null, operation);
@@ -230,8 +214,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
       if (!user.may(call.target().name(), type, asked, reads)
           && !OwnOperations.allow(user, call.target().name(), type, operation)
           && !OwnOperations.allowMethod(user, type, model, call.data())) {
-        call.fail(denied(user, call.target().name(), operation));
-        return;
+        return Future.failedFuture(denied(user, call.target().name(), operation));
       }
     }
     Call allowed = call;
@@ -239,7 +222,8 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
         && !user.may(call.target().name(), type, call.operation(), false)) { // a method of that name might write
       allowed = Router.inPlaceOf(call, call.data().asking(call.target(), CommonNames.DESCRIPTION, call.arguments()));
     }
-    next.accept(call.target().incarnation() == CallTarget.ANY ? pinned(allowed, incarnation) : allowed);
+    return Future.succeededFuture(call.target().incarnation() == CallTarget.ANY ? pinned(allowed, incarnation)
+        : allowed);
   }
 
   /** Null when this node does not know the operation. */

@@ -77,7 +77,7 @@ public final class Router implements Routes {
     this.operations = operations;
     trusted = HostCall.trusted(directory, false);
     hostAlone = HostCall.trusted(directory, true);
-    accessFilter = new AccessFilter(this, objects, host, sessions);
+    accessFilter = new AccessFilter(this, objects, host, sessions, new CheckedCalls(this::call));
   }
 
   /**
