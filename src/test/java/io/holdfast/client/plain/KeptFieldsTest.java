@@ -2,6 +2,7 @@ package io.holdfast.client.plain;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonDeserializeAs;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -19,6 +20,7 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,11 +96,40 @@ class KeptFieldsTest extends WithHost {
   }
 
   @Test
-  void anItemThatHasBothMovedAndChangedNeverGetsTheFieldsOfAnother() {
-    try (LogLines logged = LogLines.ofAll()) {
-      assertThat(changed(new OldLine("b", 2), new OldLine("a", 2)).lines()).allMatch(line -> line.note() == null);
-      assertThat(logged.messages()).anyMatch(line -> line.contains("lost fields") && line.contains("OldCart"));
+  void aChangeIsRefusedIfAnItemThatHasBothMovedAndChangedWouldLoseFields() {
+    assertThatThrownBy(() -> changed(new OldLine("b", 2), new OldLine("a", 2)))
+        .hasMessageContainingAll("would lose fields", "OldCart");
+    assertThat(map("carts", NewCart.class).get("k").lines()).containsExactly(A, B);
+
+    map("carts", NewCart.class).put("k", new NewCart(1, List.of(new NewLine("a", 1, null)), Map.of(), null));
+    map("carts", OldCart.class).compute("k", (key, cart) -> new OldCart(2, List.of(new OldLine("c", 3)), Map.of()));
+    assertThat(map("carts", NewCart.class).get("k").lines()).containsExactly(new NewLine("c", 3, null));
+  }
+
+  record SortedCart(int total, List<OldLine> lines) {
+    SortedCart {
+      lines = lines.stream().sorted(Comparator.comparing(OldLine::sku)).toList();
     }
+  }
+
+  record SortedNewCart(int total, List<NewLine> lines) {
+    SortedNewCart {
+      lines = lines.stream().sorted(Comparator.comparing(NewLine::sku)).toList();
+    }
+  }
+
+  @Test
+  void aClassThatSortsItsItemsIsRefusedOnlyIfItChangesThemAndTheyHaveUnknownFields() {
+    map("sorted", NewCart.class).put("k", new NewCart(1, List.of(B, A), Map.of(), null));
+    ConcurrentMap<String, SortedCart> old = map("sorted", SortedCart.class);
+    old.compute("k", (key, cart) -> new SortedCart(2, cart.lines()));
+    assertThatThrownBy(() -> old.compute("k", (key, cart) -> new SortedCart(3, cart.lines().subList(0, 1))))
+        .hasMessageContaining("would lose fields");
+    assertThat(map("sorted", NewCart.class).get("k")).isEqualTo(new NewCart(2, List.of(B, A), Map.of(), null));
+
+    map("sorted", OldCart.class).put("k", new OldCart(1, List.of(new OldLine("b", 1), new OldLine("a", 1)), Map.of()));
+    assertThat(map("sorted", SortedNewCart.class).compute("k", (key, cart) -> new SortedNewCart(2, List.of(A))).lines())
+        .containsExactly(A);
   }
 
   sealed interface Parcel {

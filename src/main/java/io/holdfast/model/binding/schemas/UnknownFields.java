@@ -1,6 +1,5 @@
 package io.holdfast.model.binding.schemas;
 
-import io.holdfast.model.binding.OneWarning;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Type;
 import io.holdfast.value.DictValue;
@@ -41,6 +40,7 @@ public final class UnknownFields {
    *
    * @param seen the stored value as the class writes it
    * @param throughClass reads a value into the class, and writes it again
+   * @throws IllegalStateException if an unknown field has no certain place in the changed value
    */
   public static Value keep(Class<?> type, Value stored, Value seen, Value changed, UnaryOperator<Value> throughClass) {
     if (stored.equals(seen)) {
@@ -48,14 +48,10 @@ public final class UnknownFields {
     }
     UnknownFields fields = new UnknownFields();
     Value whole = fields.merge(JavaSchemas.of(type), stored, seen, changed);
-    if (fields.needsTrial && !throughClass.apply(whole).equals(throughClass.apply(changed))) {
-      fields.dropsSome = true;
-      whole = changed;
-    }
-    if (fields.dropsSome) {
-      OneWarning.log(UnknownFields.class,
-          "A changed value has lost fields that this program's " + type.getName() + " does not know, "
-          + "because nothing shows where they belong. Update the class, or use Value in its place.");
+    if (fields.dropsSome || fields.needsTrial && !throughClass.apply(whole).equals(throughClass.apply(changed))) {
+      throw new IllegalStateException("the value was not changed: it would lose fields that this program's "
+          + type.getName() + " does not know, because nothing shows where they belong. Add them to the class, or use "
+          + "Value in its place. In a list, remove, move and change items in separate calls");
     }
     return whole;
   }
@@ -99,8 +95,11 @@ public final class UnknownFields {
   private Value inList(Type item, List<Value> stored, List<Value> seen, List<Value> changed) {
     if (stored.size() != seen.size() || IntStream.range(0, seen.size())
         .anyMatch(i -> !mayBeSame(stored.get(i), seen.get(i)))) { // the class has sorted or filtered the items
-      dropsSome |= stored.stream().anyMatch(DictValue.class::isInstance)
-          && !textsOf(seen).containsAll(textsOf(stored));
+      if (!changed.isEmpty() && !seen.isEmpty() && stored.stream()
+          .anyMatch(each -> seen.stream().allMatch(known -> hasMore(item, each, known)))) {
+        dropsSome |= !changed.equals(seen);
+        return new ListValue(stored);
+      }
       return new ListValue(changed);
     }
     int[] origins = new int[changed.size()];
@@ -127,10 +126,26 @@ public final class UnknownFields {
       }
     }
     if (IntStream.of(origins).anyMatch(origin -> origin < 0)
-        && left.stream().anyMatch(i -> !merge(item, stored.get(i), seen.get(i), seen.get(i)).equals(seen.get(i)))) {
+        && left.stream().anyMatch(i -> hasMore(item, stored.get(i), seen.get(i)))) {
       dropsSome = true;
     }
     return new ListValue(items);
+  }
+
+  /** Returns true if the stored item has an unknown field that is not null. */
+  private static boolean hasMore(Type item, Value stored, Value seen) {
+    return !withoutNulls(new UnknownFields().merge(item, stored, seen, seen)).equals(withoutNulls(seen));
+  }
+
+  private static Value withoutNulls(Value value) {
+    if (value instanceof DictValue dict) {
+      Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
+      entries.values().removeIf(part -> part == Value.none());
+      entries.replaceAll((name, part) -> withoutNulls(part));
+      return new DictValue(entries);
+    }
+    return value instanceof ListValue list
+        ? new ListValue(list.items().stream().map(UnknownFields::withoutNulls).toList()) : value;
   }
 
   /** False if the two have different values under one name. */
