@@ -403,7 +403,7 @@ public final class StateModel {
     if (written.isSameAs(before)) {
       written.standing = before.standing;
       if (written.standing != null && (!showsChanges || written.state != before.state)) {
-        requireComesBack(written, written.standing);
+        requireComesBack(written, written.standing, false);
       }
     }
     return written;
@@ -426,7 +426,7 @@ public final class StateModel {
           + "limit is " + mostBytes + "; keep less in one object, and large data in "
           + (isOfActor ? "Entries" : "a dict or list"));
     }
-    requireComesBack(state, Set.of());
+    requireComesBack(state, Set.of(), true);
     return state;
   }
 
@@ -434,16 +434,15 @@ public final class StateModel {
     return state == null || state.json == null ? 0 : state.json.length + DEPTH_IN_FACT * "[]".length();
   }
 
-  private void requireComesBack(Written written, Set<Loss> harmless) {
+  private void requireComesBack(Written written, Set<Loss> harmless, boolean isStored) {
     try {
       Object copy = written.isOfCall ? copyToCheck(written) : copyOf(written);
       if (!written.isOfCall) {
         return;
       }
       CopyCheck check = CopyCheck.between(written.state, copy);
-      if (check.split() != null && !isOfActor) { // harmless if nobody changes it
-        warnings.advise("In the state, " + check.split() + " that is also in another place, and would be two "
-            + "objects after a restart. Keep it in one place, and its key in the other.");
+      if (check.split() != null && isStored && written.owner != null) {
+        requireJoinedByRestore(written, check.split());
       }
       if (!check.losses().isEmpty()) {
         List<Loss> made = check.losses().stream()
@@ -458,6 +457,20 @@ public final class StateModel {
       }
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
+    }
+  }
+
+  /** A plain class may link the two places again, as when it rebuilds an index. That is tried once for each place. */
+  private void requireJoinedByRestore(Written written, String place) {
+    Loss split = new Loss(Kind.DATA, place, 0);
+    if (!written.excused.contains(split)) {
+      written.owner.restore((Record) copyOf(written));
+      String left = CopyCheck.between(written.state, written.owner.state()).split();
+      if (left != null) {
+        throw new IllegalStateException(left + " that is also in another place, and would be two objects after a "
+            + "restart. Keep it in one place and its key in the other, give each place a copy, or make it a record");
+      }
+      written.excused = Stream.concat(written.excused.stream(), Stream.of(split)).collect(toSet());
     }
   }
 

@@ -2,9 +2,9 @@ package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.kit.HostPerTest;
-import io.holdfast.kit.LogLines;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.object.ObjectType;
@@ -81,13 +81,32 @@ class UnstoredStateFormTest extends HostPerTest {
   }
 
   @Test
-  void oneObjectInTwoPlacesOfAStateIsWarnedOf() {
-    try (LogLines log = LogLines.ofAll()) {
-      await(vertx.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)));
-      await(objects.call("bank", "open"));
-      assertThat(log.messages()).anyMatch(line -> line.contains("State.byNumber holds a " + Account.class.getName()
-          + " that is also in another place"));
+  void aCallThatPutsOneMutableObjectInTwoPlacesOfAStateFails() {
+    await(vertx.deployVerticle(SharedVerticle.durable("bank", Bank.class, Bank::new)));
+    assertThatThrownBy(() -> await(objects.call("bank", "open")))
+        .hasMessageContaining("State.byNumber holds a " + Account.class.getName() + " that is also in another place");
+  }
+
+  @StateVersion(1)
+  public static class LinkingBank extends Bank {
+    @Override
+    public void restore(State stored) {
+      super.restore(stored.byName().isEmpty() ? stored
+          : new State(stored.byName(), Map.of("1", stored.byName().get("ann"))));
     }
+
+    public long deposit() {
+      state().byName().get("ann").balance++;
+      return state().byNumber().get("1").balance;
+    }
+  }
+
+  @Test
+  void anObjectMayBeInTwoPlacesIfRestoreJoinsThemAgain() {
+    await(vertx.deployVerticle(SharedVerticle.durable("bank", LinkingBank.class, LinkingBank::new)));
+    await(objects.call("bank", "open"));
+    await(objects.call("bank", "deposit"));
+    assertThat(await(objects.call("bank", "deposit"))).isEqualTo(Value.of(2));
   }
 
   @Test

@@ -168,7 +168,7 @@ public final class CopyCheck extends DeepComparison {
   private void noteIfSplit(Object was, Object is, OneField where) {
     Object earlier = split != null ? null : copyOf(was);
     if (earlier != null && earlier != is && ClassFields.of(was.getClass()).stream()
-        .anyMatch(each -> !Modifier.isFinal(each.field().getModifiers()))) {
+        .anyMatch(each -> !each.isMarked() && !Modifier.isFinal(each.field().getModifiers()))) {
       split = (where == null ? "it" : where) + " holds a " + was.getClass().getName();
     }
   }
