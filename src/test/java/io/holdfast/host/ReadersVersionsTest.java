@@ -200,6 +200,15 @@ class ReadersVersionsTest {
   }
 
   @Test
+  void aConditionOnAFieldOfAnotherVersionFailsIfAStateCannotBeConvertedToThatVersion() {
+    await(old("odd").report(NO_UPGRADE));
+    deploy(Reversible.class);
+    ActorSearch<Town> all = objects.states(OldMeter.class, Town.class);
+    assertThatThrownBy(() -> keys(all.where("label", "odd"))).hasMessageContainingAll("meter/odd", "write ? behind");
+    assertThat(keys(all.where("label?", "new"))).containsExactly("new");
+  }
+
+  @Test
   void anEntryReportsTheVersionOfItsValue() {
     deploy(Reversible.class);
     Map.of(OldMeter.class, List.of(1L, 15L), NewMeter.class, List.of(2L, 150L)).forEach((type, seen) -> {

@@ -81,7 +81,7 @@ public final class ReaderVersions {
     /** Throws unless the reader may take this part of the {@link #unconverted} value. */
     void requireReadable(Function<Value, Object> part) {
       if (reader != null && reader.fields().isEmpty() || !mayMeanTheSame(part)) {
-        throw refusal();
+        throw refusal("");
       }
       warnings.add("A reader of version " + batch.version() + " has got values of version " + stored.version()
           + " as they are stored, because no class could convert them. To avoid that, " + cure() + ".");
@@ -100,10 +100,11 @@ public final class ReaderVersions {
           && !dict.entries().keySet().containsAll(reader.fields().orElseThrow());
     }
 
-    private HoldfastException refusal() {
+    /** The error for a value that was not converted. The advice follows the usual one. */
+    HoldfastException refusal(String advice) {
       String text = batch.entries().map(name -> "an entry in '" + name + "'").orElse("the state") + " of '"
           + ActorNames.of(type, stored.key()) + "' has version " + stored.version() + ", and cannot be read as version "
-          + batch.version() + " (" + why + "); " + cure();
+          + batch.version() + " (" + why + "); " + cure() + advice;
       return hasCode && !UnchangedPaths.isBroken(why) ? new BadArguments(text)
           : HoldfastException.about(type, false, new Unavailable(text));
     }

@@ -258,11 +258,7 @@ public final class StateCondition {
   /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#parts}. */
   public boolean holdsFor(StateSet stored) {
     StateSet state = view.plain(path, stored);
-    return isAsStored ? holdsAsStored(state) : holdsFor(state, view.parts(path, state));
-  }
-
-  boolean holdsAsStored(StateSet state) {
-    return holdsFor(state, storedParts(state.state()));
+    return holdsFor(state, isAsStored ? storedParts(state.state()) : view.parts(path, state));
   }
 
   private boolean holdsFor(StateSet state, List<StatePart> parts) {

@@ -200,10 +200,8 @@ public final class StateFilter {
     if (sight.converted() != null) {
       return condition.holdsFor(withoutNotes(condition.version(), sight.converted()));
     } else if (condition.version() != version) {
-      versions.warnings.add("A search may have missed actors, because only version " + condition.version() + " has the "
-          + "field of a condition, and no class could convert to that version. Use the fields of version " + version
-          + ", or write ? behind the name.");
-      return condition.holdsAsStored(state);
+      throw sight.refusal(". Only version " + condition.version() + " has the field '" + condition.path + "'. Use the "
+          + "fields of version " + version + ", or write ? behind the name to compare what is stored");
     }
     sight.requireReadable(condition::partsOf);
     return condition.holdsFor(state.version() < version ? state : withoutNotes(version, sight.unconverted()));
