@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * The type arguments that an instance of a generic class takes from its first typed proxy. They then apply to every
  * caller, and never change, because a key that was stored as a Long is not found as an Integer. For the same reason,
  * the instance takes none after it has been given an erased argument. Until it has types, a generic class refuses the
- * arguments whose class would be a guess. The JDK's containers mostly reveal their types by their contents.
- * Thread-safe.
+ * arguments whose class would be a guess, and so does a raw subclass. The JDK's containers mostly reveal their types by
+ * their contents. Thread-safe.
  */
 @ApiStatus.Internal
 public final class CallersTypes {
@@ -37,7 +37,9 @@ public final class CallersTypes {
   /** Without an instance, the class has several objects, or one that outlives what this host remembers. */
   CallersTypes(JavaType type, boolean hasInstance) {
     this.type = type;
-    needsTypes = type.getRawClass().getTypeParameters().length > 0 && !RemoteTypes.isOfJdk(type.getRawClass());
+    Class<?> raw = type.getRawClass();
+    needsTypes = !RemoteTypes.isOfJdk(raw) && (raw.getTypeParameters().length > 0
+        || raw.getGenericSuperclass() instanceof Class<?> erased && erased.getTypeParameters().length > 0);
     closedBecause = hasInstance ? null : "only an instance that is deployed as it is takes them from a proxy";
   }
 

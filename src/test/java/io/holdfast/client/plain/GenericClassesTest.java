@@ -133,6 +133,21 @@ class GenericClassesTest extends WithHost {
     assertThat(typed.getIfPresent(1L)).isEqualTo("one");
   }
 
+  @SuppressWarnings("rawtypes") // as in code from before generics
+  public static class RawLadder extends Ladder {
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // the class is raw
+  void aRawSubclassNeedsTypesAsItsGenericSuperclassDoes() {
+    RawLadder ladder = new RawLadder();
+    ladder.rank("ann", 1);
+    assertThatThrownBy(() -> call(share(ladder), "is_taken", 1)).isInstanceOf(BadArguments.class)
+        .hasMessageContaining("typeArguments");
+    String typed = share(ladder, options -> options.typeArguments(Ranks.class, String.class, Integer.class));
+    assertThat(call(typed, "is_taken", 1)).isEqualTo(true);
+  }
+
   @Test
   void aDeploymentMayDeclareThatAClassTakesAnything() {
     Slot<Object> slot = new Slot<>();
