@@ -32,7 +32,9 @@ import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.LazyEntities;
 import io.holdfast.model.binding.OneWarning;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.binding.checks.ObjectContents;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
@@ -146,7 +148,20 @@ public final class BeanProperties extends NopAnnotationIntrospector {
       conversion = readableOr(conversion, property);
     }
     JsonAnyGetter any = property.getAnnotation(JsonAnyGetter.class);
-    return conversion == null ? null : new PropertyWriter(conversion, any != null && any.enabled());
+    return conversion == null ? null : new PropertyWriter(conversion, any != null && any.enabled(),
+        ignoresMask(member, type) ? member.getFullName() : null);
+  }
+
+  /** Returns true if the property names a serializer or converter that may hide data, and that does not apply. */
+  private static boolean ignoresMask(AnnotatedMember property, JavaType type) {
+    JsonSerialize writer = property.getAnnotation(JsonSerialize.class);
+    JsonDeserialize reader = property.getAnnotation(JsonDeserialize.class);
+    if (!ItemAnnotations.mayMask(writer, reader, false, ObjectContents.isScalar(innermost(type).getRawClass()))) {
+      return false;
+    }
+    ItemAnnotations items = itemAnnotations(property, type);
+    return items == null || ItemAnnotations.convertsOneWay(writer, reader)
+        || items.hasUsualForm(new Conversions(Conversions.TypeUse.PLAIN_RESULT), false);
   }
 
   /** Returns what a converter takes (0) or gives (1), or the declared type if there is no converter. */
@@ -235,8 +250,10 @@ public final class BeanProperties extends NopAnnotationIntrospector {
   private static final class PropertyWriter extends JsonSerializer<Object> {
     private final Conversion conversion;
     private final boolean isAnyGetter;
+    private final String unmasked; // the property's name if its mask does not apply; otherwise null
 
-    PropertyWriter(Conversion conversion, boolean isAnyGetter) {
+    PropertyWriter(Conversion conversion, boolean isAnyGetter, String unmasked) {
+      this.unmasked = unmasked;
       this.isAnyGetter = isAnyGetter;
       this.conversion = conversion;
     }
@@ -244,7 +261,12 @@ public final class BeanProperties extends NopAnnotationIntrospector {
     @Override
     public void serialize(Object object, JsonGenerator out, SerializerProvider provider) throws IOException {
       Value value = conversion.toValue(object);
-      if (isAnyGetter && value instanceof DictValue dict) {
+      // A state keeps everything, and a trial only tells the form of a value that is stored already.
+      if (unmasked != null && value.truth() && !HiddenProperties.isStoring() && !RecordForm.isTrial()) {
+        throw new IllegalArgumentException("the serializer or converter for the items of " + unmasked + " does not "
+            + "apply, so they would be sent unmasked. Convert the whole property with 'using', or remove the "
+            + "annotation");
+      } else if (isAnyGetter && value instanceof DictValue dict) {
         for (Map.Entry<Value, Value> entry : dict.entries().entrySet()) {
           out.writeFieldName(String.valueOf(JavaValues.toJava(entry.getKey())));
           out.writeEmbeddedObject(entry.getValue());

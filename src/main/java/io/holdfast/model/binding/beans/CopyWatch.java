@@ -3,12 +3,13 @@ package io.holdfast.model.binding.beans;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import com.fasterxml.jackson.databind.util.IgnorePropertiesUtil;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.binding.ClassFields.OneField;
 import io.holdfast.model.binding.JacksonMarks;
-import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.checks.CollectionRules;
 import io.holdfast.model.binding.checks.CopyCheck;
@@ -17,6 +18,7 @@ import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -24,6 +26,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,6 +57,8 @@ public final class CopyWatch {
   private List<OneField> unsent = List.of(); // fields of the declared class
   private List<OneField> added = List.of(); // fields of the subclass
   private boolean isSubclass;
+  private boolean mayMask; // the class of a container names a serializer
+  private Predicate<Object> isHidden; // of the keys of a map; null if its class hides none
   private Predicate<Value> isUndeclared; // of the keys of a subclass; null if they cannot be told apart
 
   private CopyWatch(Class<?> type, Class<?> declared) {
@@ -62,7 +67,7 @@ public final class CopyWatch {
     try {
       if (isContainer()) {
         inspectContainer();
-        warnOfIgnoredAnnotation();
+        findHidingAnnotations();
       } else {
         pending = PendingWork.isOwnPublisher(type) ? null : PendingWork.whyNotSent(type);
         if (pending == null && BeanReading.mayBeData(declared)) {
@@ -78,6 +83,7 @@ public final class CopyWatch {
   public static void writtenItems(Object container, Class<?> declared) {
     CopyWatch watch = of(container, declared);
     if (watch != null) {
+      watch.requireNothingHidden(container);
       watch.requireUnset(watch.unsent, container);
       if (!ResultLimit.isConverting()) {
         watch.requireUnset(watch.added, container);
@@ -126,13 +132,30 @@ public final class CopyWatch {
   }
 
   /** Stored values have all items, so these annotations cannot apply. */
-  private void warnOfIgnoredAnnotation() {
-    ClassUtil.findRawSuperTypes(type, null, true).stream().flatMap(each -> Stream.of(each.getAnnotations()))
-        .filter(each -> each instanceof JsonIgnoreProperties || each instanceof JsonIncludeProperties
-            || each instanceof JsonSerialize).filter(JacksonMarks::matters).findFirst()
-        .ifPresent(mark -> OneWarning.log(CopyWatch.class, "@" + mark.annotationType().getSimpleName() + " has no "
-            + "effect on the collection or map " + type.getName() + ", so all its items are sent. Put the annotation "
-            + "on the property that holds it."));
+  private void findHidingAnnotations() {
+    mayMask = ItemAnnotations.mayMask(inherited(JsonSerialize.class), inherited(JsonDeserialize.class), true, false);
+    Set<String> ignored = JsonIgnoreProperties.Value.from(inherited(JsonIgnoreProperties.class))
+        .findIgnoredForSerialization();
+    Set<String> included = JsonIncludeProperties.Value.from(inherited(JsonIncludeProperties.class)).getIncluded();
+    if (!ignored.isEmpty() || included != null) {
+      isHidden = key -> IgnorePropertiesUtil.shouldIgnore(key, ignored, included);
+    }
+  }
+
+  private <A extends Annotation> A inherited(Class<A> kind) {
+    return Stream.concat(Stream.of(type), ClassUtil.findRawSuperTypes(type, null, false).stream())
+        .map(each -> each.getAnnotation(kind)).filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
+  private void requireNothingHidden(Object container) {
+    if (isHidden != null && container instanceof Map<?, ?> map && map.keySet().stream().anyMatch(isHidden)) {
+      throw refusal("it has a key that an annotation on its class hides, but all entries of a map are sent. Put the "
+          + "annotation on the property that holds the map, or remove the key");
+    } else if (mayMask
+        && !(container instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) container).isEmpty())) {
+      throw refusal("the @JsonSerialize of its class does not apply, so its items would be sent unmasked. Convert the "
+          + "property that holds it with 'using', or copy the items into a plain collection");
+    }
   }
 
   private boolean isContainer() {

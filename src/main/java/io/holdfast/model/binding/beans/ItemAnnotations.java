@@ -11,11 +11,14 @@ import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.PropertyMetadata;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.ContextualKeyDeserializer;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.util.Converter;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
@@ -25,6 +28,7 @@ import io.holdfast.value.Value;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,6 +41,8 @@ import java.util.stream.Stream;
  */
 final class ItemAnnotations {
   private static final AnnotationIntrospector JACKSON = new JacksonAnnotationIntrospector();
+  private static final Set<Class<?>> NONE = Set.of(JsonSerializer.None.class, JsonDeserializer.None.class,
+      KeyDeserializer.None.class, Converter.None.class);
 
   private final AnnotatedMember member;
   private final JavaType type;
@@ -56,6 +62,34 @@ final class ItemAnnotations {
   static boolean areOn(Annotated member) {
     return Stream.of(JACKSON.findContentSerializer(member), JACKSON.findKeySerializer(member),
         JACKSON.findContentDeserializer(member), JACKSON.findKeyDeserializer(member)).anyMatch(Objects::nonNull);
+  }
+
+  /**
+   * Returns true if the writer's annotation may hide data, because the reader's does not undo it. Either may be null.
+   *
+   * @param ofWhole whether a serializer or converter for the whole container counts, too
+   * @param ofScalars whether the items are scalars, for which Jackson's own serializers only choose a format
+   */
+  static boolean mayMask(JsonSerialize writer, JsonDeserialize reader, boolean ofWhole, boolean ofScalars) {
+    return writer != null && (isOneWay(writer.contentUsing(), reader, JsonDeserialize::contentUsing)
+            && !(ofScalars && isOfJackson(writer.contentUsing()))
+        || isOneWay(writer.keyUsing(), reader, JsonDeserialize::keyUsing) && !isOfJackson(writer.keyUsing())
+        || convertsOneWay(writer, reader)
+        || ofWhole && (isOneWay(writer.using(), reader, JsonDeserialize::using)
+            || isOneWay(writer.converter(), reader, JsonDeserialize::converter)));
+  }
+
+  static boolean convertsOneWay(JsonSerialize writer, JsonDeserialize reader) {
+    return writer != null && isOneWay(writer.contentConverter(), reader, JsonDeserialize::contentConverter);
+  }
+
+  private static boolean isOneWay(Class<?> writer, JsonDeserialize reader,
+      Function<JsonDeserialize, Class<?>> undoing) {
+    return !NONE.contains(writer) && (reader == null || NONE.contains(undoing.apply(reader)));
+  }
+
+  private static boolean isOfJackson(Class<?> serializer) {
+    return serializer.getName().startsWith("com.fasterxml.jackson.");
   }
 
   /** Whether the type can be written without them. */

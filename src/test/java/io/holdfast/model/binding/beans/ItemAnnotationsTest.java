@@ -20,6 +20,7 @@ import io.holdfast.kit.Closing;
 import io.holdfast.kit.LogLines;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -27,6 +28,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,11 +154,65 @@ class ItemAnnotationsTest {
   }
 
   @Test
-  void theLogSaysThatTheAnnotationsOfAContainersClassHideNothing() {
-    try (LogLines watched = new LogLines("io.holdfast.model.binding.CopyWatch")) {
-      JavaValues.toValue(new Form());
-      JavaValues.toValue(new Form());
-      assertThat(watched.messages()).singleElement().asString().contains("Form", "@JsonIgnoreProperties", "all");
+  void aMapIsRefusedIfItHasAKeyThatItsClassHides() {
+    Form form = new Form();
+    form.put("name", "Ann");
+    assertThat(JavaValues.toValue(form)).isEqualTo(DictValue.of("name", "Ann"));
+    form.put("pin", "4711");
+    assertThatThrownBy(() -> JavaValues.toValue(form)).hasMessageContainingAll("Form", "hides")
+        .hasMessageNotContaining("4711");
+    assertThat(StateModel.toValue(form)).isEqualTo(DictValue.of("name", "Ann", "pin", "4711"));
+  }
+
+  static class Stars extends JsonSerializer<String> {
+    @Override
+    public void serialize(String secret, JsonGenerator out, SerializerProvider provider) throws IOException {
+      out.writeString("****");
     }
+  }
+
+  static class Masking extends StdConverter<String, String> {
+    @Override
+    public String convert(String secret) {
+      return "****";
+    }
+  }
+
+  static class SerializedPins {
+    @JsonSerialize(contentUsing = Stars.class)
+    public List<String> pins = List.of("4711");
+  }
+
+  static class ConvertedPins {
+    @JsonSerialize(contentConverter = Masking.class)
+    public List<String> pins = List.of("4711");
+  }
+
+  record PinRecord(@JsonSerialize(contentUsing = Stars.class) List<String> pins) {
+  }
+
+  @JsonSerialize(contentUsing = Stars.class)
+  static class PinList extends ArrayList<String> {
+    private static final long serialVersionUID = 1;
+
+    PinList() {
+      super(List.of("4711"));
+    }
+  }
+
+  @Test
+  void itemsThatAnIgnoredSerializerMayMaskAreNotSentButStoredOnesAreRead() {
+    Value stored = DictValue.of("pins", Value.list(Value.of("4711")));
+    for (Object holder : List.of(new SerializedPins(), new ConvertedPins())) {
+      assertThatThrownBy(() -> JavaValues.toValue(holder)).hasMessageContainingAll("pins", "'using'")
+          .hasMessageNotContaining("4711");
+      assertThat(StateModel.toValue(JavaValues.toJava(stored, holder.getClass()))).isEqualTo(stored);
+    }
+    assertThatThrownBy(() -> JavaValues.toValue(new PinList())).hasMessageContainingAll("PinList", "'using'");
+    assertThat(JavaValues.toValue(new PinRecord(List.of("4711"))))
+        .isEqualTo(DictValue.of("pins", Value.list(Value.of("****"))));
+    SerializedPins none = new SerializedPins();
+    none.pins = List.of();
+    assertThat(JavaValues.toValue(none)).isEqualTo(DictValue.of("pins", Value.list()));
   }
 }
