@@ -206,6 +206,36 @@ class LibraryValuesTest {
     }
   }
 
+  /** Its constructor needs a key that its JSON lacks, and its JSON needs a name. */
+  public static class Faulty {
+    public String name;
+    private int wage;
+
+    Faulty() {
+    }
+
+    Faulty(JsonObject json) {
+      wage = json.getInteger("salary");
+    }
+
+    public JsonObject toJson() {
+      return JsonObject.of("name", name.strip(), "wage", wage);
+    }
+  }
+
+  @Test
+  void aDataObjectWhoseJsonFailsIsRefusedInPlaceOfAPartialCopy() {
+    Faulty faulty = new Faulty(JsonObject.of("salary", 7));
+    assertThatIllegalArgumentException().isThrownBy(() -> JavaValues.toValue(faulty)).withMessageContaining("toJson()");
+    for (String name : List.of("Ann", " Ann")) {
+      faulty.name = name;
+      Value sent = JavaValues.toValue(faulty);
+      assertThatIllegalArgumentException().isThrownBy(() -> JavaValues.toJava(sent, Faulty.class))
+          .withMessageContaining("must take what toJson() returns");
+    }
+    assertThat(JavaValues.toJava(DictValue.of("name", "Ann", "wage", 0), Faulty.class).name).isEqualTo("Ann");
+  }
+
   @Test
   void aBeanMayBeInAPackageOfVertx() throws Exception {
     Value book = DictValue.of("title", "Emma");

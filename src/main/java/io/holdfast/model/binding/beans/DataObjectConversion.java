@@ -7,7 +7,6 @@ import io.holdfast.model.binding.ContainerUse;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.JacksonMarks;
-import io.holdfast.model.binding.OneWarning;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.ScalarConversions;
@@ -144,11 +143,9 @@ public final class DataObjectConversion implements Conversion {
     try {
       json = (DictValue) valueOf(Objects.requireNonNull(toJson.invoke(object), "it returned null"));
     } catch (ReflectiveOperationException | RuntimeException e) {
-      if (bean.writer == null) {
-        throw failed("toJson()", e);
+      if (bean.writer == null || !HiddenProperties.isStoring()) { // a state has a check of its own, and must open
+        throw failed("toJson()", e, "Correct it, or give each field a getter and a setter");
       }
-      OneWarning.log(DataObjectConversion.class,
-          "toJson() of " + type.getRawClass().getName() + " fails, so only its getters are sent.");
       return shown;
     }
     if (json.entries().entrySet().containsAll(shown.entries().entrySet()) && !json.entries().containsKey(WHOLE)
@@ -209,14 +206,30 @@ public final class DataObjectConversion implements Conversion {
           : ((Constructor<?>) fromJson).newInstance(json);
       return bean.reader == null ? made : withProperties(made, dict);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
-      if (bean.reader == null || Collections.disjoint(bean.read, dict.entries().keySet())) {
-        throw failed("reading the JSON", e);
+      Object partial = bean.reader == null || Collections.disjoint(bean.read, dict.entries().keySet()) ? null
+          : bean.reader.toJava(dict);
+      if (partial == null || lacksJson(partial, dict)) {
+        throw failed("reading the JSON", e, "Its constructor must take what toJson() returns");
       }
-      OneWarning.log(DataObjectConversion.class,
-          type.getRawClass().getName() + " refuses the JSON of a value, so only its properties are "
-          + "read. Its constructor must take what toJson() returns.");
-      return bean.reader.toJava(dict);
+      return partial;
     }
+  }
+
+  /**
+   * Returns true if an object that was read by its properties lacks a part of the JSON. Beside the entries of the
+   * getters, a key that the class does not write is one of another version.
+   */
+  private boolean lacksJson(Object partial, DictValue dict) {
+    Map<Value, Value> own;
+    try {
+      own = ((DictValue) valueOf(Objects.requireNonNull(toJson.invoke(partial)))).entries();
+    } catch (ReflectiveOperationException | RuntimeException incomplete) {
+      return true;
+    }
+    DictValue json = dict.entries().get(WHOLE) instanceof DictValue whole ? whole : dict;
+    return json.entries().entrySet().stream()
+        .filter(each -> !asBean().written.contains(each.getKey()) && (json != dict || own.containsKey(each.getKey())))
+        .anyMatch(each -> !each.getValue().equals(own.getOrDefault(each.getKey(), Value.none())));
   }
 
   /** A client that knows only the getters' names may have written or changed the value. */
@@ -227,8 +240,9 @@ public final class DataObjectConversion implements Conversion {
     return missed.isEmpty() ? made : asBean().reader.update(made, new DictValue(missed));
   }
 
-  private IllegalArgumentException failed(String step, Exception failure) {
+  private IllegalArgumentException failed(String step, Exception failure, String advice) {
     Throwable cause = failure instanceof InvocationTargetException ? failure.getCause() : failure;
-    return new IllegalArgumentException(step + " of " + type.getRawClass().getName() + " failed: " + cause, cause);
+    return new IllegalArgumentException(step + " of " + type.getRawClass().getName() + " failed: " + cause + ". "
+        + advice, cause);
   }
 }
