@@ -63,6 +63,12 @@ class RemovedUpgradeTest {
     }
   }
 
+  static class UnchangingJar extends CentJar {
+    UnchangingJar() {
+      coins.upgradeWith((version, value) -> (Long) value);
+    }
+  }
+
   @BeforeEach
   void start(@TempDir Path data) {
     kept = KeptHost.start(data);
@@ -93,11 +99,10 @@ class RemovedUpgradeTest {
   }
 
   @Test
-  void aReadWarnsAndNoRevertBringsItBackUntilTheUpgradeReturns() {
+  void noRevertBringsItBackUntilTheUpgradeReturns() {
     coinWith(UpgradingJar.class, 1);
-    coinWith(CentJar.class, 1);
+    coinWith(CentJar.class, 5);
     assertThatThrownBy(this::revert).hasMessageContainingAll("'coins'", "no longer has their upgrade");
-    assertThat(warnings()).anyMatch(text -> text.contains("no longer has their upgrade"));
 
     coinWith(UpgradingJar.class, 1);
     revert();
@@ -105,12 +110,11 @@ class RemovedUpgradeTest {
   }
 
   @Test
-  void anEditOnlyWarnsBecauseTheUpgradeMayHaveBecomeNeedless() {
+  void aReadAndAnEditFailUntilTheClassSaysThatTheUpgradeIsNeedless() {
     coinWith(UpgradingJar.class, 1);
-    coinWith(CentJar.class, 5);
-    assertThat(warnings()).isEmpty();
-    edit();
-    assertThat(warnings()).anyMatch(text -> text.contains("no longer has their upgrade"));
+    assertThatThrownBy(() -> coinWith(CentJar.class, 1)).hasMessageContaining("no longer has their upgrade");
+    assertThatThrownBy(this::edit).hasMessageContaining("no longer has their upgrade");
+    assertThat(coinWith(UnchangingJar.class, 1)).isEqualTo(Value.of(3));
   }
 
   @Test

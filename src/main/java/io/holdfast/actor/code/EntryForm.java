@@ -66,9 +66,9 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
     } else if (its < version && upgrade != null) {
       return Objects.requireNonNull(UpgradeParts.apply(stored, reader, value -> upgrade.apply(its, value)),
           "the function of upgradeWith() has returned null");
-    } else if (its < version && ClassSchema.anyUpgrades(known, name, its, version)) { // it may have become needless
-      warnings.advise("Entries '" + name + "' of version " + its + " were read as they are stored, because the class "
-          + "no longer has their upgrade. If they need it, put it back, and run 'holdfast migrate'.");
+    } else if (its < version && ClassSchema.anyUpgrades(known, name, its, version)) {
+      throw new IllegalStateException("the entries '" + name + "' of version " + its + " were converted once, and the "
+          + "class no longer has their upgrade. Put one back, even if it only returns the value");
     }
     return values.toJava(stored, reader);
   }
