@@ -40,6 +40,8 @@ public final class ListenerFeeds {
    */
   public Passing pass(String object, Object listener, JavaType type, ContextInternal context,
       ReferenceScope scope) {
+    ListenerType events = ListenerType.of(type);
+    LocalListener.requireOnlyEvents(listener, type.getRawClass(), events);
     ListenerFeed feed;
     Passing passing;
     boolean isNew;
@@ -48,7 +50,7 @@ public final class ListenerFeeds {
       isNew = !byObject.containsKey(root);
       feed = byObject.computeIfAbsent(root, first -> new ListenerFeed(this, root));
       passing = feed.pass(new LocalListener.Key(listener, type.getRawClass()), context,
-          key -> new LocalListener(key, ++lastId, ListenerType.of(type), scope));
+          key -> new LocalListener(key, ++lastId, events, scope));
     }
     if (isNew) {
       feed.poll();

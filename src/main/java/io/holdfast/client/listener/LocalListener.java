@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,16 +54,29 @@ final class LocalListener {
     this.id = id;
     this.type = type;
     this.scope = scope;
-    if (CHECKED.get(key.listener.getClass()).add(key.type) && !(key.listener instanceof Proxy)) {
-      RemoteTypes.methods(key.type).filter(each -> type.event(each) == null && overrides(each)).forEach(each ->
-          log.warn("the listener {} overrides {}, but the shared object runs the interface's default, because a "
-              + "listener only gets events. Move that logic into a method that returns void",
-              key.listener.getClass().getName(), each.getName()));
-    }
   }
 
-  private boolean overrides(Method method) {
-    return !List.of(key.listener.getClass().getMethods()).contains(method);
+  /** Throws an {@link IllegalArgumentException} if the object would run an interface's default in place of its code. */
+  static void requireOnlyEvents(Object listener, Class<?> declared, ListenerType type) {
+    Set<Class<?>> checked = CHECKED.get(listener.getClass());
+    if (checked.contains(declared) || listener instanceof Proxy) {
+      return;
+    }
+    // The defaults of the JDK's functions, such as andThen, only combine events.
+    RemoteTypes.methods(declared).filter(each -> type.event(each) == null && overrides(listener.getClass(), each)
+        && each.getDeclaringClass().getPackage() != Consumer.class.getPackage()).findFirst().ifPresent(each -> {
+          throw new IllegalArgumentException("the listener " + listener.getClass().getName() + " overrides "
+              + each.getName() + ", but the shared object would run the interface's default, because a listener only "
+              + "gets events. Move that logic into a method that returns void, or remove the override");
+        });
+    checked.add(declared);
+  }
+
+  /** Kotlin gives a class a bridge to each default that it inherits. */
+  private static boolean overrides(Class<?> listener, Method method) {
+    List<Method> all = List.of(listener.getMethods());
+    return !all.contains(method) && all.stream().anyMatch(each -> !each.isBridge()
+        && each.getName().equals(method.getName()) && each.getParameterCount() == method.getParameterCount());
   }
 
   void passedBy(ContextInternal owner) {

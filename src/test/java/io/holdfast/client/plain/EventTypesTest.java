@@ -1,8 +1,9 @@
 package io.holdfast.client.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.kit.LogLines;
+import io.holdfast.error.HoldfastException.BadArguments;
 import java.beans.PropertyChangeEvent;
 import java.beans.PropertyChangeListener;
 import java.beans.PropertyVetoException;
@@ -12,8 +13,8 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.EventListener;
 import java.util.EventObject;
-import java.util.UUID;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import javax.swing.DefaultBoundedRangeModel;
 import javax.swing.event.ChangeListener;
@@ -120,19 +121,21 @@ class EventTypesTest extends WithHost {
   @Test
   void aListenerCannotAnswer() {
     assertThat(detail(share(new Mower()), "left_out").toString()).contains("ask(", "cannot veto");
-    try (LogLines log = new LogLines("io.holdfast.client.LocalListener").quiet()) {
-      robot().move(new MoveListener() {
-        @Override
-        public void moved(Moved event) {
-          // only the warning matters
-        }
+    MoveListener choosy = new MoveListener() {
+      @Override
+      public void moved(Moved event) {
+        // only the refusal matters
+      }
 
-        @Override
-        public boolean isInterested() {
-          return false;
-        }
-      });
-      assertThat(log.messages()).singleElement().asString().contains("isInterested");
+      @Override
+      public boolean isInterested() {
+        return false;
+      }
+    };
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> robot().move(choosy)).isInstanceOf(BadArguments.class)
+          .hasMessageContaining("overrides isInterested");
     }
+    robot().move(choosy::moved);
   }
 }
