@@ -233,7 +233,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private static Future<SharedObjects> unlessRefused(Supplier<Future<SharedObjects>> connect) {
-    return RemovedSettings.refusalOfSwitches(System.getenv())
+    return RemovedSettings.refusalOfSwitches(System.getenv()).or(CallFutures::refusal)
         .map(refusal -> CallFutures.of(Future.<SharedObjects>failedFuture(new BadArguments(refusal))))
         .orElseGet(connect);
   }

@@ -1,11 +1,10 @@
 package io.holdfast.client.future;
 
-import io.holdfast.client.SharedObjects;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.LoggerFactory;
 
 /** Makes the Futures that programs get: a {@link CallFuture} where Vert.x allows it, and otherwise a plain one. */
 @ApiStatus.Internal
@@ -20,12 +19,16 @@ public final class CallFutures {
     try {
       return CallFuture.mapping(Future.succeededFuture(true), Function.<Boolean>identity()).succeeded();
     } catch (LinkageError closed) {
-      Module own = CallFutures.class.getModule();
-      LoggerFactory.getLogger(SharedObjects.class).warn("Vert.x is on the module path, which hides timeouts from "
-          + "Holdfast: a wait that the program gives up still takes its item or lock. Start Java with --add-opens "
-          + "io.vertx.core/io.vertx.core.impl.future={}", own.isNamed() ? own.getName() : "ALL-UNNAMED");
       return false;
     }
+  }
+
+  /** Why no client can run in this JVM; empty if one can. */
+  public static Optional<String> refusal() {
+    Module own = CallFutures.class.getModule();
+    return EXTENSIBLE ? Optional.empty() : Optional.of("Vert.x is on the module path, which hides timeouts from "
+        + "Holdfast, so a wait that the program gives up would still take its item or lock. Start Java with "
+        + "--add-opens io.vertx.core/io.vertx.core.impl.future=" + (own.isNamed() ? own.getName() : "ALL-UNNAMED"));
   }
 
   /** As {@code source.map(mapper)}. */
