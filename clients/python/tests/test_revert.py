@@ -3,7 +3,7 @@ import unittest
 
 import holdfast
 from holdfast import Entries
-from holdfast.errors import BadArguments, StaleToken
+from holdfast.errors import BadArguments, HoldfastError, StaleToken, Unavailable
 
 from .deployments import DeployingCase
 from .host import starts_hosts
@@ -70,18 +70,17 @@ class RemovedUpgradeTest(DeployingCase):
                 m.run_actors(self.load(source).Jar)
                 m.actor("jar", 1).coin(0)
             number = m.host.actor_state("jar/1")["number"]
-            with self.assertLogs("holdfast", "WARNING") as logged:
+            with self.assertRaisesRegex(HoldfastError, "no longer has their upgrade"):
                 m.host.mend_entry("jar/1", number, "coins", 1, value=4, version=1)
-            self.assertIn("no longer has their upgrade", str(logged.output))
-            number = m.host.actor_state("jar/1")["number"]
             self.assertRaisesRegex(BadArguments, "no longer has their upgrade", revert)
             m.run_actors(self.load(UPGRADING).Jar)
             revert()
             self.assertEqual(300, m.actor("jar", 1).coin(1))
 
-    def test_a_method_that_reads_such_an_entry_causes_a_warning(self) -> None:
+    def test_a_method_that_reads_such_an_entry_fails(self) -> None:
         kit = holdfast.ActorKit(self.load(IN_EUROS).Jar, 1)
         kit.actor.coin(0)
-        for source, warns in (IN_CENTS, False), (UPGRADING, False), (IN_CENTS, True):
-            kit.restart(self.load(source).Jar).actor.coin(1)
-            self.assertEqual(warns, "no longer has their upgrade" in str(kit.warnings()))
+        self.assertEqual(3, kit.restart(self.load(IN_CENTS).Jar).actor.coin(1))
+        self.assertEqual(300, kit.restart(self.load(UPGRADING).Jar).actor.coin(1))
+        self.assertRaisesRegex(Unavailable, "no longer has their upgrade",
+                               kit.restart(self.load(IN_CENTS).Jar).actor.coin, 1)

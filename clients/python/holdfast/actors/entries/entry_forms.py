@@ -118,7 +118,7 @@ class EntryForm(NamedTuple):
             if stored["version"] < self.version and self.upgrade is not None:
                 data = convert_with_notes(functools.partial(self.upgrade, stored["version"]), copy.deepcopy(data))
             elif stored["version"] < self.version and not reader.only_looks:
-                self._warn_if_upgrade_is_gone(stored["version"], reader)
+                self._refuse_if_upgrade_is_gone(stored["version"], reader)
             value = reader.read(data, self.values, section("entries", self.name))
             if value is None:
                 raise TypeError("it has become None")
@@ -128,13 +128,12 @@ class EntryForm(NamedTuple):
                               "raise the version and convert it with Entries.upgrade_with(). It is unchanged"
                               % (self.entry(stored["key"]), stored["version"], reason(error))) from error
 
-    def _warn_if_upgrade_is_gone(self, stored: int, reader: Reader) -> None:
-        """It may have become needless, so this refuses nothing. Java has the rule in ClassSchema.anyUpgrades."""
+    def _refuse_if_upgrade_is_gone(self, stored: int, reader: Reader) -> None:
+        """Old units would be read as new ones. Java has the rule in ClassSchema.anyUpgrades."""
         if any(stored < each.get("version", 1) <= self.version and self.name in each.get("entries", ())
                and self.name not in each.get("entries_as_stored", (self.name,)) for each in reader.others_at(None)):
-            reader.rules.advise("entries '%s' of version %d were read as they are stored, because the class no longer "
-                                "has their upgrade. If they need it, put it back, and run 'holdfast migrate'"
-                                % (self.name, stored))
+            raise TypeError("the entries '%s' of version %d were converted once, and the class no longer has their "
+                            "upgrade. Put one back, even if it only returns the value" % (self.name, stored))
 
 
 def is_immutable(value: Any) -> bool:
