@@ -61,6 +61,11 @@ public final class ActorAccess {
     return self.declaredEntries();
   }
 
+  /** Takes what the factory of a key was given: its {@link Self}, or null. */
+  public static Map<String, EntryForm> entriesOfHandle(Object handle) {
+    return handle instanceof Self<?> self ? self.declaredEntries() : Map.of();
+  }
+
   /** Returns a handle that fails each use until it {@link #belongTo(Self, KeyScope) belongs to a key}. */
   public static <T> Self<T> newSelf(Class<T> declaration, String key) {
     return new Self<>(declaration, key);

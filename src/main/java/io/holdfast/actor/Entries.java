@@ -45,11 +45,12 @@ public final class Entries<K, V> extends EntryRange<K, V> {
    * Without this, they are read as they are. Call it where you declare the entries.
    *
    * @param upgrade gets that version, and the value as {@code docs/java-values.md} gives it for {@code Object}; a
-   *     record is a {@code Map}
+   *     record is a {@code Map}. For a key whose class had no state form, the version is 0
    */
   public Entries<K, V> upgradeWith(BiFunction<Long, Object, ? extends V> upgrade) {
     owner.requireConstructing("upgradeWith()");
-    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), upgrade, form().downgrade()));
+    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(),
+        upgrade == null ? null : owner.inOwnVersions(upgrade), form().downgrade()));
     return this;
   }
 

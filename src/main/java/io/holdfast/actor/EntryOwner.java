@@ -5,6 +5,7 @@ import io.holdfast.actor.code.EntryForm;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** What declares {@link Entries}: an {@link Actor}, or the {@link Self} of a key. */
 abstract class EntryOwner {
@@ -29,6 +30,11 @@ abstract class EntryOwner {
 
   /** Those of the running operation. @param changes whether it is about to change an entry */
   abstract EntryEffects entryEffects(boolean changes);
+
+  /** Returns an upgrade that takes the stored version, and gives the user's function the one that its class had. */
+  <V> BiFunction<Long, Object, V> inOwnVersions(BiFunction<Long, Object, V> upgrade) {
+    return upgrade;
+  }
 
   /** The same Future, whose callbacks run where the user's code does. */
   <T> Future<T> whereCodeRuns(Future<T> read) {

@@ -9,7 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares an index on the states of an actor. Put it on the actor's interface, or on its class.
+ * Declares an index on the states of an actor, or on the fields of a class that is deployed with {@code perKey}. Put it
+ * on the interface, or on the class.
  *
  * <p>An index changes what a search costs, never what it finds. {@code @Index({"customer", "placed"})} serves searches
  * for one customer, also within a range of {@code placed}, or sorted by it in either direction. Hosts build a new index

@@ -31,6 +31,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The handle through which an object of {@code SharedVerticle.perKey} sets reminders, sends messages, starts tasks,
@@ -515,6 +516,12 @@ public final class Self<T> extends EntryOwner {
       throw new IllegalStateException(declaration.getName() + " calls " + method + " in a method; declare entries in "
           + "the constructor");
     }
+  }
+
+  /** A key stores its fields as version 1, so each state form is stored with the next version. */
+  @Override
+  <V> BiFunction<Long, Object, V> inOwnVersions(BiFunction<Long, Object, V> upgrade) {
+    return (stored, value) -> upgrade.apply(stored - 1, value);
   }
 
   @Override

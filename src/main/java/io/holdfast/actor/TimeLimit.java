@@ -11,6 +11,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Limits how long an operation of this {@link Actor} may take. One whose {@code Future} has not completed by then fails
  * with {@code Timeout} and has no effect, and the actor goes on. Without this, there is no limit.
+ *
+ * <p>On the class of a key, a durable object or a singleton, it works as {@code SharedVerticle.timeLimit}, which
+ * overrides it.
  */
 @Documented
 @Inherited

@@ -48,9 +48,10 @@ public final class RecipeDeployment {
     Function<Boolean, Map<String, Object>> beans = slot.recipes().beans();
     Recipe recipe = given.withBeans(() -> beans.apply(given.isPerKey()));
     Future<Void> deployed = recipe.isPerKey()
-        ? tryFactory(recipe).compose(tried -> OwnThreads.HOST.run(context, () -> deployKeys(recipe, rules, context)))
+        ? tryFactory(recipe).compose(tried -> OwnThreads.HOST.run(context, () -> deployKeys(tried, rules, context)))
         : OwnThreads.HOST.run(context, () -> admit(recipe, context))
-            .compose(type -> slot.recipes().add(new Recipes.Deployed(recipe, rules, type, context)));
+            .compose(type -> slot.recipes().add(
+                new Recipes.Deployed(recipe, Extension.INSTALLED.rulesOf(recipe, rules), type, context)));
     return deployed.andThen(outcome -> {
       if (outcome.failed()) {
         StorageNeeds.of(context.owner()).remove(context);
@@ -68,11 +69,8 @@ public final class RecipeDeployment {
   }
 
   /** On the deployment's own context, because it runs the factory. */
-  private static Future<Void> tryFactory(Recipe recipe) {
-    return Future.future(done -> {
-      recipe.requireStorableKeys();
-      done.complete();
-    });
+  private static Future<Recipe> tryFactory(Recipe recipe) {
+    return Future.future(done -> done.complete(recipe.requireStorableKeys()));
   }
 
   /** Checks the class, and that the host can keep its state. Blocks. */
@@ -109,6 +107,7 @@ public final class RecipeDeployment {
     recipe.declaredForm(); // which checks it
     ObjectType type = recipe.isPerKey() ? ObjectType.ofRecipe(recipe.name(), recipe)
         : BuiltInTypes.withDistinctName(Host.typeNameOf(recipe.type()), name -> ObjectType.ofRecipe(name, recipe));
+    Extension.INSTALLED.checkMarks(recipe, type.model(), isOnEventLoop);
     if (recipe.storesFields() && !recipe.isPerKey() && !recipe.removesListeners()) {
       ListenerRemoval.firstTakingListener(type.model()).ifPresent(method -> {
         throw new IllegalArgumentException(recipe.type().getName() + "." + method.getName() + " takes a listener, "

@@ -106,18 +106,19 @@ record TypedBodies(Host host, Calls calls) {
 
   private TypedCall callPlainly(RoutingContext request, String actor, String operation, ClassApi api, byte[] body) {
     CallSchema signature = api.operation(operation);
+    boolean isOfClass = api.schema() != null && !api.schema().isOfFields();
     ExactJson json = new ExactJson();
     Arguments given = Calls.arguments(body, in -> json.noting(UntaggedJson.withoutTags(in, 1)))
         .forOverload(overload(request));
     Decoder input = inputOfCall(request, actor, operation, json, api.schema()).withoutTags();
     HttpCall call = calls.call(request, actor, operation,
-        typed(given, api.schema() != null ? signature : ofPlainMethod(actor, operation, given), input)
+        typed(given, isOfClass || api.describes(operation) ? signature : ofPlainMethod(actor, operation, given), input)
             .forOverload(given.overload()));
-    call.answerPlainly(signature.result());
+    call.answerPlainly(isOfClass ? signature.result() : Type.ANYTHING); // a key may return more than it declares
     return new TypedCall(call, input);
   }
 
-  /** A class that is deployed with perKey has no schema, but its decimals must keep their digits, too. */
+  /** An overloaded method of a key has no schema, but its decimals must keep their digits, too. */
   private CallSchema ofPlainMethod(String actor, String operation, Arguments given) {
     try {
       return host.actorTypes().stream().filter(model -> model.name().equals(ActorNames.type(actor)))

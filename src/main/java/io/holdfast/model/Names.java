@@ -84,7 +84,7 @@ public final class Names {
   }
 
   /** The names of its {@link Formerly}, in snake case. */
-  static List<String> formerOf(AnnotatedElement marked) {
+  public static List<String> formerOf(AnnotatedElement marked) {
     Formerly mark = marked.getAnnotation(Formerly.class);
     return mark == null ? List.of() : Arrays.stream(mark.value()).map(Names::snakeCase).toList();
   }

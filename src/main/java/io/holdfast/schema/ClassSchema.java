@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -138,6 +139,18 @@ public final class ClassSchema {
   /** Whether its states are the fields of a plain class, with their references and wrappers. */
   public boolean isOfFields() {
     return TypeParser.isSet(document, "x-fields");
+  }
+
+  /** Adds the schema of a plain class's states to that of its methods, where readers of states ignore it. */
+  public static Value withStored(Value methods, ClassSchema stored) {
+    Map<Value, Value> parts = new LinkedHashMap<>(TypeParser.dict(methods).entries());
+    parts.put(Value.of("x-stored"), stored.document);
+    return isTooLarge(stored.document) ? methods : new DictValue(parts);
+  }
+
+  /** What {@link #withStored} has added. */
+  public Optional<ClassSchema> stored() {
+    return Optional.ofNullable(document.get("x-stored")).map(ClassSchema::parse);
   }
 
   public Type state() {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -40,6 +41,7 @@ public final class IndexSchema {
   private final long version;
   private final long since;
   private final Type state;
+  private final boolean isOfFields;
   private final List<String> paths;
   private final List<List<Field>> columns;
   private final String fingerprint;
@@ -48,6 +50,7 @@ public final class IndexSchema {
     this.paths = paths;
     version = schema.version();
     state = schema.state();
+    isOfFields = schema.isOfFields();
     columns = paths.stream().map(this::column).toList();
     if (paths.isEmpty() || paths.size() > MOST_PATHS || Set.copyOf(columns).size() < paths.size()) {
       throw refusal("must have 1 to " + MOST_PATHS + " different paths; correct it");
@@ -55,7 +58,7 @@ public final class IndexSchema {
       throw refusal("has more than one list or set; declare an index for each");
     }
     since = Math.min(version, columns.stream().mapToLong(unchangedSince).max().orElseThrow());
-    String versions = (since < version ? since + "-" : "") + version;
+    String versions = (isOfFields ? "fields" : "") + (since < version ? since + "-" : "") + version;
     UUID hash = UUID.nameUUIDFromBytes((versions + columns.stream().map(each -> describe(each, state)).toList())
         .getBytes(StandardCharsets.UTF_8));
     fingerprint = Base64.getUrlEncoder().encodeToString(ByteBuffer.allocate(Long.BYTES)
@@ -180,9 +183,19 @@ public final class IndexSchema {
 
   /** Returns for each row the {@link SortKey}s of all paths, one after the other; or only {@link #UNDECIDED}. */
   public List<String> keysOf(long storedVersion, DictValue stored) {
+    return keysOf(storedVersion, stored, column -> stored);
+  }
+
+  /** The type of the states if they are the fields of a plain class, with their references and wrappers. */
+  public Optional<Type> ofFields() {
+    return isOfFields ? Optional.of(state) : Optional.empty();
+  }
+
+  /** As {@link #keysOf(long, DictValue)}, with the state as a search for each path sees it. */
+  public List<String> keysOf(long storedVersion, DictValue stored, Function<List<Field>, DictValue> seen) {
     List<String> rows = List.of("");
     for (List<Field> column : columns) {
-      List<String> keys = decides(column, storedVersion, stored) ? keysAt(column, stored) : null;
+      List<String> keys = decides(column, storedVersion, stored) ? keysAt(column, seen.apply(column)) : null;
       if (keys == null) {
         return List.of(UNDECIDED);
       }
@@ -199,7 +212,8 @@ public final class IndexSchema {
         return null;
       }
       part = record.entries().get(field.name());
-      part = part != null ? part : missing(field, type.fields(), (DictValue) UnsetNotes.hidden(record, true));
+      part = part != null || isOfFields ? part
+          : missing(field, type.fields(), (DictValue) UnsetNotes.hidden(record, true));
       if (part == null || part == Value.none()) {
         return part == null ? null : List.of(SortKey.NULL);
       }

@@ -42,7 +42,8 @@ final class FieldsUndo implements PartUndo {
       List<Value> was = before.map(form -> field.in(form.state())).orElse(List.of());
       List<Value> is = after.map(field::in).orElse(List.of());
       FieldUndo earlier = fields.get(path);
-      if (was.equals(is) || !fate.undoes(true, earlier != null || fate.begins)) {
+      boolean isShared = field.isShared(was, is); // then it may have changed through another field
+      if (was.equals(is) && !isShared || !fate.undoes(true, earlier != null || fate.begins)) {
         return;
       } else if (earlier == null && before.isEmpty() && isBeforeFirst) {
         wasMadeFaulty = true;
@@ -52,6 +53,10 @@ final class FieldsUndo implements PartUndo {
       } else if (earlier == null && !before.get().isExact()) {
         refusal = "the running class cannot read its earlier state, of version " + change.before().get().version()
             + "; deploy a class that can, or edit it with 'holdfast state'";
+      } else if (isShared) {
+        refusal = path + " shares an object with another field; revert it without --only";
+      } else if (earlier == null && was.isEmpty() && forms.running(ActorNames.type(change.actor())).isOfFields()) {
+        refusal = "its earlier state has no " + path + ", which may have had another name; revert it without --only";
       }
       fields.put(path, new FieldUndo(path, forms.running(ActorNames.type(change.actor())).version(), is,
           earlier == null ? was : earlier.wanted()));

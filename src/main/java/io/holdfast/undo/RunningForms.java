@@ -49,8 +49,7 @@ final class RunningForms {
         throw new BadArguments("fields and entries belong to one type of actors; revert one type at a time");
       } else if (running == null) {
         throw new Unavailable("no class of " + types.get(0) + " has a schema at this host; check the name, and "
-            + "deploy the class. A class that is deployed with perKey has none: revert it without --only, or take the "
-            + "value from 'holdfast history', and give it to 'holdfast state --set'");
+            + "deploy the class");
       }
       ChosenField field = new ChosenField(part, running, schemas.get(types.get(0)));
       if (!running.entries().containsKey(part)) {
@@ -67,9 +66,11 @@ final class RunningForms {
   ClassSchema running(String type) {
     List<ClassSchema> all = schemas.computeIfAbsent(type, first -> {
       ActorSchemas said = retries.read(() -> host.actorSchemas(type)).await();
-      return Stream.concat(said.remembered().stream(), said.running().stream()).map(ClassSchema::parse).toList();
+      List<ClassSchema> known = Stream.concat(said.remembered().stream(), said.running().stream())
+          .map(ClassSchema::parse).toList();
+      return known.isEmpty() || !known.getLast().isOfFields() ? known : known.getLast().stored().stream().toList();
     });
-    return all.isEmpty() || all.get(all.size() - 1).isOfFields() ? null : all.get(all.size() - 1);
+    return all.isEmpty() ? null : all.getLast();
   }
 
   /** Has the states of a page converted in a few calls. */

@@ -5,6 +5,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
@@ -13,6 +14,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -36,7 +38,7 @@ public interface ActorClass {
     return schema();
   }
 
-  /** The document with the parameters of its methods, if it has no {@link #schema}. The cluster does not store it. */
+  /** The document that describes its methods, if it has no {@link #schema}. The cluster does not store it. */
   default Optional<Value> methodSchema() {
     return Optional.empty();
   }
@@ -87,6 +89,15 @@ public interface ActorClass {
   /** What the hosts of a cluster compare. Empty if all hosts reach the same code. */
   default Optional<ClassRevision> revision() {
     return Optional.empty();
+  }
+
+  /** What the operator should know about its actors. */
+  default Stream<Stuck> findings(long nowMs) {
+    return Stream.empty();
+  }
+
+  /** This actor was dropped, so no finding may name it. */
+  default void dropped(String actor) {
   }
 
   /** Its deployment has ended. Completes when its code no longer needs that. */

@@ -6,6 +6,7 @@ import io.holdfast.host.objects.OnDemandTypes;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.ClassRevision;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -184,11 +185,11 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     return () -> listeners.remove(listener);
   }
 
-  /** As {@link #whenChanged}, with the schemas of the classes by their types. */
+  /** As {@link #whenChanged}, with the schemas of the states by their types. */
   public Runnable whenSchemasChange(Consumer<Map<String, ClassSchema>> listener) {
     return whenChanged(() -> {
       Map<String, ClassSchema> running = new TreeMap<>();
-      byType.forEach((type, code) -> code.schema().ifPresent(its -> running.put(type, its)));
+      byType.forEach((type, code) -> code.stateSchema().ifPresent(its -> running.put(type, its)));
       listener.accept(running);
     });
   }
@@ -212,6 +213,15 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
   public Optional<ClassSchema> runningSchema(String name) {
     return Optional.ofNullable(find(name)).flatMap(ActorClass::schema)
         .or(() -> Optional.ofNullable(tasks(name)).flatMap(TaskCode::schema));
+  }
+
+  /** The schema that has the indexes of this type. */
+  public Optional<ClassSchema> stateSchema(String type) {
+    return Optional.ofNullable(find(type)).flatMap(ActorClass::stateSchema);
+  }
+
+  public Stream<Stuck> findings(long nowMs) {
+    return byType.values().stream().flatMap(each -> each.findings(nowMs));
   }
 
   /** The state version of the class of this type; 0 if it is not known. */

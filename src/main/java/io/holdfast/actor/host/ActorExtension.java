@@ -2,6 +2,7 @@ package io.holdfast.actor.host;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.plain.PerKeyClass;
+import io.holdfast.actor.plain.PlainMarks;
 import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ReplayedActors;
@@ -14,7 +15,10 @@ import io.holdfast.host.objects.ReplayedTable;
 import io.holdfast.journal.DiskJournal.Surroundings;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.instance.CallRules;
+import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.quota.QuotaAccount;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,6 +52,16 @@ public final class ActorExtension implements Extension {
   @Override
   public byte[] renumbered(byte[] fact, long number) {
     return StateNumbers.withNumber(fact, number);
+  }
+
+  @Override
+  public void checkMarks(Recipe recipe, TypeModel model, boolean isOnEventLoop) {
+    new PlainMarks(recipe, model, isOnEventLoop).check();
+  }
+
+  @Override
+  public CallRules rulesOf(Recipe recipe, CallRules given) {
+    return PlainMarks.rulesOf(recipe, given);
   }
 
   @Override

@@ -83,7 +83,8 @@ final class ClassCatalog {
     ActorDescription whole = new ActorDescription(model.name(), model.doc(), model.operations().stream()
         .map(each -> new OperationDescription(each.name(), each.doc(), each.reads())).toList(),
         code.schema().filter(its -> !its.isOutline())
-            .<Value>map(its -> classes.schemas().withEntries(model.name(), its).toValue()).orElse(Value.none()));
-    return whole.only(every -> true, true); // Its schema also has the internal operations, and the tasks.
+            .<Value>map(its -> classes.schemas().withEntries(model.name(), its).toValue())
+            .or(code::methodSchema).orElse(Value.none()));
+    return whole.only(every -> true, !code.isPerKey()); // Its schema also has the internal operations, and the tasks.
   }
 }

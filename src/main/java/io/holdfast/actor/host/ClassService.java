@@ -1,7 +1,6 @@
 package io.holdfast.actor.host;
 
 import io.holdfast.access.Permission;
-import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -15,6 +14,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.StoredState;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -33,7 +33,8 @@ public record ClassService(HostedActors actors) {
     if (!StateService.mayWatchSome(asked, type)) {
       asked.require(Right.HOST_READS, "actor_schemas", null);
     }
-    Optional<Value> methods = Optional.ofNullable(actors.classes().find(type)).flatMap(ActorClass::methodSchema);
+    Optional<Value> methods = Optional.ofNullable(actors.classes().find(type))
+        .flatMap(code -> code.methodSchema().map(its -> ClassSchema.withStored(its, code.stateSchema().orElseThrow())));
     return actors.schemas.of(type).map(known -> new ActorSchemas(known.running(),
         Stream.concat(known.remembered().stream(), methods.stream()).toList(), known.storedVersion()));
   }

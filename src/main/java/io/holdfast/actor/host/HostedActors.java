@@ -304,7 +304,7 @@ public final class HostedActors implements OnDemandObjects {
 
   @Override
   public Stream<Stuck> findings() {
-    return tables().stream().flatMap(ActorTable::oldExceptions);
+    return Stream.concat(tables().stream().flatMap(ActorTable::oldExceptions), classes.findings(clock.nowMs()));
   }
 
   @Override

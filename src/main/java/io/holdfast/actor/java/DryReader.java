@@ -44,25 +44,55 @@ public final class DryReader implements NewCode {
   private static final Value UNKNOWN = new ForeignValue("java", "outcome", Value.none());
 
   private final Map<String, JavaActorClass> classes = new LinkedHashMap<>();
+  private final Map<String, ActorClass> ofKeys = new HashMap<>();
   private final Map<String, TaskClass> tasks = new LinkedHashMap<>();
   private final Map<String, DetachedInstance> instances = new HashMap<>();
   private final KnownSchemas known = new KnownSchemas();
   private final List<Declared> declared = new ArrayList<>();
+  private Map<String, Object> handles = Map.of(); // by the names of their keys
 
   /** Makes one instance of each class of actors. Throws what a factory throws. */
   public DryReader(List<ActorClass> ofActors, List<TaskCode> ofTasks, LongSupplier wallMs) {
     ofActors.forEach(each -> classes.put(each.name(), (JavaActorClass) each));
-    ofTasks.forEach(each -> tasks.put(each.name, (TaskClass) each));
     classes.forEach((name, each) -> {
       instances.put(name, new DetachedInstance(each, wallMs));
       Actor<?> actor = instances.get(name).forKey(""); // only an instance declares the entries
       declared.add(new Declared(name, true, true, each.state.version(), each.schema().map(ClassSchema::toValue),
-          ActorAccess.entriesOf(actor).values().stream()
-              .collect(Collectors.toMap(EntryForm::name, EntryForm::hasTextKeys)),
-          each.rules().changesTo().isPresent()));
+          textKeys(ActorAccess.entriesOf(actor)), each.rules().changesTo().isPresent()));
     });
-    tasks.forEach((name, each) ->
-        declared.add(new Declared(name, true, false, 1, each.schema().map(ClassSchema::toValue), Map.of(), false)));
+    ofTasks.forEach(this::add);
+  }
+
+  private void add(TaskCode code) {
+    if (tasks.putIfAbsent(code.name, (TaskClass) code) == null) { // several deployments may have the same tasks
+      declared.add(new Declared(code.name, true, false, 1, code.schema().map(ClassSchema::toValue), Map.of(), false));
+    }
+  }
+
+  /** Adds a class of {@code perKey}, with its tasks. It reads the entries and calls of the keys, but not the states. */
+  public void addKeys(ActorClass type) {
+    ofKeys.put(type.name(), type);
+    declared.add(new Declared(type.name(), true, true, versionOfKeys(type.name()), type.methodSchema(), Map.of(),
+        false));
+    type.tasks().forEach(this::add);
+  }
+
+  private long versionOfKeys(String type) {
+    return ofKeys.get(type).revision().orElseThrow().version();
+  }
+
+  @Override
+  public void useHandles(Map<String, Object> ofPage) {
+    handles = ofPage;
+  }
+
+  @Override
+  public Map<String, Boolean> textKeys(Declared type, String actor) {
+    return handles.containsKey(actor) ? textKeys(ActorAccess.entriesOfHandle(handles.get(actor))) : type.textKeys();
+  }
+
+  private static Map<String, Boolean> textKeys(Map<String, EntryForm> entries) {
+    return entries.values().stream().collect(Collectors.toMap(EntryForm::name, EntryForm::hasTextKeys));
   }
 
   @Override
@@ -83,10 +113,12 @@ public final class DryReader implements NewCode {
   private Trial read(Sample one) {
     return switch (one.reader()) {
       case "state" -> trials(one).ofState(new StateSet(one.version(), (DictValue) one.value()), SortedParts.NONE);
-      case "entry" -> trials(one).ofEntry(one.name(), one.version(), one.value());
+      case "entry" -> !ofKeys.containsKey(one.type()) ? trials(one).ofEntry(one.name(), one.version(), one.value())
+          : Trials.ofEntry(ActorAccess.entriesOfHandle(handles.get(one.actor())), versionOfKeys(one.type()),
+              one.name(), one.version(), one.value());
       case "task" -> Trial.of(Trials.objectionsTo(() ->
           readTask(one.type(), one.name(), argumentsOf(one))));
-      default -> Trial.of(Trials.objectionsTo(() -> readCall(one.type(), one.name(), argumentsOf(one))));
+      default -> Trial.of(Trials.objectionsTo(() -> readCall(one)));
     };
   }
 
@@ -106,10 +138,14 @@ public final class DryReader implements NewCode {
     return ParameterNames.attach(args, call.names().orElse(List.of()));
   }
 
-  private void readCall(String type, String operation, Value args) {
-    JavaActorClass code = classes.get(type);
-    OperationModel found = find(code.type().model(), "operation", operation);
-    found.checkForActor(arguments(code.type().model(), found, args, code.warnings()), UNKNOWN);
+  private void readCall(Sample call) {
+    ActorClass code = ofKeys.getOrDefault(call.type(), classes.get(call.type()));
+    TypeModel model = code.type().model();
+    Value args = argumentsOf(call);
+    OperationModel found = model.overloadOf(find(model, code.isPerKey() ? "method" : "operation", call.name()),
+        Arguments.of(args));
+    found.checkForActor(call.reader().equals("message") ? ParameterNames.strip(Arguments.of(args))
+        : arguments(model, found, args, code.warnings()), UNKNOWN);
   }
 
   private void readTask(String name, String method, Value args) {
@@ -122,7 +158,8 @@ public final class DryReader implements NewCode {
     try {
       return model.among(() -> known.of(model.name())).operation(operation);
     } catch (NoSuchOperation gone) {
-      throw new NoSuchOperation("the " + what + " '" + operation + "' is gone; keep it, or mark its "
+      throw new NoSuchOperation("the " + what + " '" + operation + "' is gone; keep it"
+          + (what.equals("method") ? " (marked @Internal, if nothing refers to it any more)" : "") + ", or mark its "
           + "successor @Formerly(\"" + operation + "\")");
     }
   }

@@ -8,7 +8,6 @@ import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
-import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
 import io.holdfast.actor.preflight.Trial;
@@ -42,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Runs the operations of one loaded actor in this JVM. Between them, it keeps the instance and the state's record. */
@@ -157,27 +155,13 @@ final class JavaCode implements ActorCode, ActorScope {
           throw new Unavailable("It does not have the component " + HoldfastException.shortened(name.toString()));
         }
       });
-      Map<String, List<StoredEntry>> entries = new TreeMap<>(given.entries());
-      entries.keySet().retainAll(ActorAccess.entriesOf(actor).keySet());
-      entries.replaceAll((name, all) -> all.stream().map(entry ->
-          new StoredEntry(entry.key(), stores, convert(ActorAccess.entriesOf(actor).get(name), entry, down))).toList());
+      Map<String, List<StoredEntry>> entries = given.entriesAs(ActorAccess.entriesOf(actor), stores, form.version(),
+          type.warnings(), home.knownSchemas(), down == null ? null : down::entry);
       KeptComponents stored = down == null ? whole : down.state(written, whole);
       return Future.succeededFuture(new StoredValues(stored.state(), stored.sorted(), entries));
     } catch (Unavailable | Failed unfit) {
       return Future.failedFuture(down != null && down.hasDrifted() ? new Failed(DRIFTS, unfit.getMessage())
           : unfit instanceof Failed ? unfit : new Failed("TypeError", unfit.getMessage()));
-    }
-  }
-
-  private Value convert(EntryForm entries, StoredEntry entry, Downgrader down) {
-    try {
-      Object read = entries.read(entry.version(), entry.value(), form.version(), type.warnings(), home.knownSchemas());
-      Value value = entries.values().toValue(read);
-      entries.values().requireComesBack(read, value);
-      return down == null ? value : down.entry(entries, read);
-    } catch (RuntimeException | Error unfit) { // of the class, too
-      throw new Failed("TypeError", "the entry " + HoldfastException.shortened(entry.key().toString()) + " in '"
-          + entries.name() + "' has version " + entry.version() + ", and cannot be converted: " + unfit);
     }
   }
 

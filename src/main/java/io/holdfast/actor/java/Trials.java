@@ -21,13 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Tries the conversions of an instance on stored values, with or without a host.
  *
+ * @param type null for the entries of a key; so is the actor
  * @param wanted the version that a migration would store
  */
-record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long wanted) {
+@ApiStatus.Internal
+public record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long wanted) {
 
   /** Turns the warnings of a read, or its failure, into objections. */
   static List<Objection> objectionsTo(Runnable read) {
@@ -48,9 +51,15 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
         : new EntryTrial(form, version, value).run();
   }
 
+  /** The same for a key, whose class has this version and these entries. */
+  public static Trial ofEntry(Map<String, EntryForm> declared, long own, String name, long version, Value value) {
+    return !declared.containsKey(name) ? Trial.of(List.of(Objection.toUndeclaredByKey(name)))
+        : new Trials(null, null, List.of(), own).new EntryTrial(declared.get(name), version, value).run();
+  }
+
   private abstract class ValueTrial {
     final long its;
-    final long own = type.state.version();
+    final long own = type == null ? wanted : type.state.version();
     private final boolean hasUpgrade;
 
     ValueTrial(long its, boolean hasUpgrade) {
@@ -141,6 +150,7 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
   private final class EntryTrial extends ValueTrial {
     private final EntryForm form;
     private final Value stored;
+    private final Warnings warnings = type == null ? new Warnings() : type.warnings();
 
     EntryTrial(EntryForm form, long version, Value stored) {
       super(version, form.upgrade() != null);
@@ -150,12 +160,12 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
 
     @Override
     Object read() {
-      return form.read(its, stored, own, type.warnings(), known);
+      return form.read(its, stored, own, warnings, known);
     }
 
     @Override
     Object upgradeAs(long version) {
-      return form.read(version, stored, version + 1, type.warnings(), known);
+      return form.read(version, stored, version + 1, warnings, known);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.ClassVersion;
+import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
@@ -26,6 +27,7 @@ import io.holdfast.object.instance.KeyedInstance;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.StateLayouts;
 import io.holdfast.object.loop.Loop;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
@@ -43,11 +45,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A plain class that is deployed with {@code perKey}. Only searches and edits have a schema of it. */
+/** A plain class that is deployed with {@code perKey}. The cluster remembers no schema of it. */
 @ApiStatus.Internal
 public final class PerKeyClass implements ActorClass {
   private static final Logger log = LoggerFactory.getLogger(PerKeyClass.class);
@@ -64,17 +68,18 @@ public final class PerKeyClass implements ActorClass {
   /** The lives that have an instance, or are about to make one. */
   final Set<InstanceLife> lives = ConcurrentHashMap.newKeySet();
   final NamedRefusals refusals;
+  final FullKeys fullKeys = new FullKeys();
   private final List<TaskCode> tasks;
   private final ObjectType type;
   private final ActorRules rules;
   private final ClassRevision revision;
-  private final ClassSchema stateSchema;
-  private final Value methodSchema; // null if its parameters cannot be described
+  private final Value methodSchema;
   private final Warnings warnings = new Warnings();
   private final Map<Loop, StateLayouts> layouts = new ConcurrentHashMap<>();
   private final Set<String> untold = ConcurrentHashMap.newKeySet(); // the keys that have lost a change
   private final AtomicInteger watched = new AtomicInteger();
   private final AtomicBoolean hasToldFields = new AtomicBoolean();
+  private volatile ClassSchema stateSchema; // it has the entries once an instance has declared them
   private volatile boolean changesOutsideCalls;
   private volatile boolean isUndeployed;
 
@@ -86,12 +91,13 @@ public final class PerKeyClass implements ActorClass {
     type = FactObject.STORED.withModel(deployment.model());
     refusals = NamedRefusals.of(recipe.type()).and(recipe.keyOptions().refusals()).requireStorable(recipe.type());
     tasks = readTasks();
-    rules = new ActorRules(false, Optional.of(deployment.rules().timeLimitMs()).filter(ms -> ms > 0), Optional.empty(),
+    long timeLimitMs = PlainMarks.rulesOf(recipe, deployment.rules()).timeLimitMs();
+    rules = new ActorRules(false, Optional.of(timeLimitMs).filter(ms -> ms > 0), Optional.empty(),
         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.empty());
     ClassRevision ofForm = recipe.declaredForm().map(StateModel::revision).orElse(ClassRevision.NONE);
     revision = new ClassRevision(ofForm.version() + 1, ofForm.components());
-    stateSchema = describeStates();
+    stateSchema = describeStates(ActorAccess.entriesOfHandle(recipe.triedHandle()));
     methodSchema = describeMethods();
   }
 
@@ -108,22 +114,20 @@ public final class PerKeyClass implements ActorClass {
   }
 
   private Value describeMethods() {
-    try {
-      Value document = new CallSchemas().ofPlainMethods(deployment.model());
-      return ClassSchema.isTooLarge(document) ? null : ClassSchema.parse(document).toValue();
-    } catch (RuntimeException | LinkageError hasNoSchema) {
-      return null; // it only helps to read what people type
-    }
+    Value document = new CallSchemas().ofPlainMethods(deployment.model());
+    return ClassSchema.isTooLarge(document) ? ClassSchema.partOf(document, List.of(), true) : document;
   }
 
-  private ClassSchema describeStates() {
-    DictValue described = recipe.hasForm() ? (DictValue) new CallSchemas().ofState(recipe.declaredForm()
+  private ClassSchema describeStates(Map<String, EntryForm> entries) {
+    CallSchemas schemas = new CallSchemas();
+    DictValue described = recipe.hasForm() ? (DictValue) schemas.ofState(recipe.declaredForm()
         .<Class<?>>map(StateModel::record).orElse(Map.class))
         : FieldSchema.of(recipe.type(), recipe.fields());
-    Map<Value, Value> document = new LinkedHashMap<>(described.entries());
+    Map<Value, Value> document = new LinkedHashMap<>(schemas.withEntries(described,
+        entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type()))).entries());
     document.putAll(DictValue.of("version", revision.version(), "strict", true, "x-fields", !recipe.hasForm())
         .entries());
-    return ClassSchema.parse(new DictValue(document));
+    return ClassSchema.parse(new DictValue(document)).withIndexes(PlainMarks.indexesOf(recipe));
   }
 
   @Override
@@ -163,7 +167,17 @@ public final class PerKeyClass implements ActorClass {
 
   @Override
   public Optional<Value> methodSchema() {
-    return Optional.ofNullable(methodSchema);
+    return Optional.of(methodSchema);
+  }
+
+  @Override
+  public void dropped(String actor) {
+    fullKeys.remove(actor);
+  }
+
+  @Override
+  public Stream<Stuck> findings(long nowMs) {
+    return fullKeys.findings(nowMs).stream();
   }
 
   @Override
@@ -226,7 +240,14 @@ public final class PerKeyClass implements ActorClass {
 
   /** Tells the author of the class what a restored instance has shown. */
   void tellFields(KeyedInstance restored) {
-    if (!hasToldFields.get() && !hasToldFields.getAndSet(true) && !restored.leftOut().isEmpty()) {
+    if (hasToldFields.get() || hasToldFields.getAndSet(true)) {
+      return;
+    }
+    Map<String, EntryForm> entries = ActorAccess.entriesOfHandle(restored.handle());
+    if (!stateSchema.entries().keySet().containsAll(entries.keySet())) { // the factory has refused the made-up key
+      stateSchema = describeStates(entries);
+    }
+    if (!restored.leftOut().isEmpty()) {
       log.info("'{}/*' does not store these fields, which come from its factory: {}", name(),
           String.join(", ", restored.leftOut()));
     }

@@ -1,21 +1,30 @@
 package io.holdfast.actor.plain;
 
+import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.StoredValues;
+import io.holdfast.actor.java.Trials;
 import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.object.instance.KeyedInstance;
+import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The code of one loaded key. It keeps an {@link InstanceLife} for as long as its calls succeed. */
 final class PerKeyCode implements ActorCode {
@@ -53,6 +62,7 @@ final class PerKeyCode implements ActorCode {
   void ended(boolean keepsInstance) {
     InstanceLife own = life;
     own.turn = null;
+    type.fullKeys.measure(home);
     if (!keepsInstance || type.isUndeployed()) {
       own.retire(false);
       life = new InstanceLife(type, home, own.unstored.get());
@@ -74,35 +84,58 @@ final class PerKeyCode implements ActorCode {
 
   @Override
   public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
-    enlist();
-    InstanceLife own = life;
-    return Future.<Void>future(there -> own.execute(there::complete)).map(there -> own.withSpare(spare -> {
-      DictValue read;
-      try {
-        read = spare.restore(given.state().version() - 1, given.state().state());
-        read = read != null ? read : spare.changed();
-      } catch (Unavailable unfit) {
-        throw new Failed("TypeError", unfit.getMessage());
-      }
-      StateSet state = read == null ? given.state() : InstanceLife.stateOf(spare, read);
-      if (version != 0 && version != state.version()) {
-        throw new Unavailable("'" + home.name() + "' was not migrated: the class at its host stores version "
-            + state.version() + ", not " + version + "; deploy the same class on every host");
-      }
-      return new StoredValues(state, SortedParts.NONE, Map.of());
-    }));
+    return withSpare(spare -> {
+      StateSet state = stateIn(spare, given, version == 0 && !given.entries().isEmpty() ? type.version() : version);
+      Supplier<StoredValues> whole = () -> new StoredValues(state, SortedParts.NONE, given.entriesAs(
+          entriesOf(spare), type.version(), type.version(), type.warnings(), home.knownSchemas(), null));
+      return version == 0 ? ReadPolicy.strictly(whole) : whole.get(); // an edit, or else a migration
+    });
   }
 
   @Override
   public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
-    return convert(given, version, deadlineMs).map(read -> new Trial(List.of(), read.state().version(),
-            Optional.of(read.state().state()), false, List.of(), Optional.empty()))
-        .recover(why -> why instanceof Failed ? Future.succeededFuture(Trial.of(List.of(Objection.toFailure(why))))
-            : Future.failedFuture(why)).map(List::of);
+    return withSpare(spare -> {
+      StateSet read = stateIn(spare, given, version);
+      List<Trial> all = new ArrayList<>(List.of(new Trial(List.of(), read.version(), Optional.of(read.state()),
+          given.state().version() < read.version(), List.of(), Optional.empty())));
+      given.entries().forEach((name, own) -> own.forEach(entry ->
+          all.add(Trials.ofEntry(entriesOf(spare), type.version(), name, entry.version(), entry.value()))));
+      return all;
+    }).recover(why -> !(why instanceof Failed) ? Future.failedFuture(why) // without a state, no entry is usable
+        : Future.succeededFuture(Collections.nCopies(1 + given.entries().values().stream().mapToInt(List::size).sum(),
+            Trial.of(List.of(Objection.toFailure(why))))));
+  }
+
+  private <T> Future<T> withSpare(Function<KeyedInstance, T> look) {
+    enlist();
+    InstanceLife own = life;
+    return Future.<Void>future(there -> own.execute(there::complete)).map(there -> own.withSpare(look));
+  }
+
+  private static Map<String, EntryForm> entriesOf(KeyedInstance spare) {
+    return ActorAccess.entriesOfHandle(spare.handle());
+  }
+
+  /** @param version that the state must get; 0 for any */
+  private StateSet stateIn(KeyedInstance spare, StoredValues given, long version) {
+    DictValue read;
+    try {
+      read = spare.restore(given.state().version() - 1, given.state().state());
+      read = read != null ? read : spare.changed();
+    } catch (Unavailable unfit) {
+      throw new Failed("TypeError", unfit.getMessage());
+    }
+    StateSet state = read == null ? given.state() : InstanceLife.stateOf(spare, read);
+    if (version != 0 && version != state.version()) {
+      throw new Unavailable("'" + home.name() + "' was not migrated: the class at its host stores version "
+          + state.version() + ", not " + version + "; deploy the same class on every host");
+    }
+    return state;
   }
 
   @Override
   public void forget() {
+    home.run(() -> type.fullKeys.measureEdited(home)); // when the edit is stored
     life.retire(true);
     life = new InstanceLife(type, home, null);
   }

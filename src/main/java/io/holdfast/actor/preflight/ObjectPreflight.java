@@ -21,6 +21,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +34,11 @@ import org.jetbrains.annotations.ApiStatus;
  * Gives the stored states of durable objects, keys and singletons to their new classes, on this machine. Blocks.
  *
  * @param typeNames names the type as a deployment does. It throws if a host would refuse the class
- * @param keyRules throws likewise for a class with an object for each key
+ * @param addKeys gives a class with an object for each key to the new code. It throws likewise
  */
 @ApiStatus.Internal
 public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, String> typeNames,
-    Consumer<Recipe> keyRules, Findings report) {
+    Consumer<Recipe> addKeys, Findings report) {
   private static final String OBJECT = "object";
   private static final String STATE = "state";
 
@@ -51,27 +52,34 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     Future<StatePage> states(String type, String after);
   }
 
-  /** Throws {@link HoldfastException} if the host stays unavailable. */
-  public void run(List<Recipe> recipes) {
+  /**
+   * Throws {@link HoldfastException} if the host stays unavailable.
+   *
+   * @param ofCode makes the run for actors and tasks. That also checks the entries and the waiting calls of keys
+   */
+  public void run(List<Recipe> recipes, Supplier<Preflight> ofCode) {
     // The description of an object that is deployed nowhere takes seconds, so all are requested at once.
-    recipes.stream().map(this::begin).toList().forEach(Runnable::run);
+    List<Consumer<Preflight>> begun = recipes.stream().map(this::begin).toList();
+    Preflight values = ofCode.get();
+    values.run();
+    begun.forEach(each -> each.accept(values));
   }
 
-  private Runnable begin(Recipe recipe) {
+  private Consumer<Preflight> begin(Recipe recipe) {
     String name = recipe.name();
     report.expect(name);
     String type;
     try {
       type = typeNames.apply(recipe);
       if (recipe.isPerKey()) {
-        keyRules.accept(recipe);
-        return () -> checkKeys(recipe);
+        addKeys.accept(recipe);
+        return values -> checkKeys(recipe, values);
       }
     } catch (HoldfastException | IllegalArgumentException | LinkageError refused) {
-      return () -> report.add(name, OBJECT, Severity.STUCK, "hosts would refuse it: " + refused.getMessage());
+      return values -> report.add(name, OBJECT, Severity.STUCK, "hosts would refuse it: " + refused.getMessage());
     }
     Supplier<DictValue> description = HostPages.begin(() -> host.describe(name));
-    return () -> {
+    return values -> {
       try {
         check(recipe, type, description.get());
       } catch (NoSuchObject missing) {
@@ -133,7 +141,7 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     addWarnings(recipe, version, trial);
   }
 
-  private void checkKeys(Recipe recipe) {
+  private void checkKeys(Recipe recipe, Preflight values) {
     StateLayouts layouts = new StateLayouts();
     try { // a new key, which also shows the faults of a class that has none yet
       addWarnings(recipe, 1, asOnANode(recipe, () -> recipe.tryOut(0, null, layouts)));
@@ -142,11 +150,14 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
           "new keys. For a made-up key, " + unfit.getMessage());
     }
     try {
-      HostPages.begin(after -> host.states(recipe.name(), after.orElse("")), StatePage::next, page ->
-          asOnANode(recipe, () -> {
-            page.states().forEach(state -> checkKey(recipe, state, layouts));
-            return null;
-          })).run();
+      HostPages.begin(after -> host.states(recipe.name(), after.orElse("")), StatePage::next, page -> {
+        Map<String, Object> handles = new HashMap<>();
+        asOnANode(recipe, () -> {
+          page.states().forEach(state -> checkKey(recipe, state, layouts, handles));
+          return null;
+        });
+        values.checkEntries(recipe.name(), page.states(), handles);
+      }).run();
     } catch (NoSuchObject unknown) {
       report.add(recipe.name(), STATE, Severity.NOTE, "the host does not have this type. If you have renamed it, "
           + "restore the name, or the stored objects will not be found");
@@ -155,15 +166,12 @@ public record ObjectPreflight(StoredObjects host, Vertx vertx, Function<Recipe, 
     }
   }
 
-  private void checkKey(Recipe recipe, StoredState stored, StateLayouts layouts) {
-    if (!stored.entries().orElse(Map.of()).isEmpty()) {
-      report.add(recipe.name(), STATE, Severity.STUCK, "they have the entries of an actor, which a plain class cannot "
-          + "take; keep the actor's class, or give perKey another name", stored.actor());
-      return;
-    }
+  private void checkKey(Recipe recipe, StoredState stored, StateLayouts layouts, Map<String, Object> handles) {
     try {
-      addWarnings(recipe, stored.version(),
-          recipe.forKey(stored.key()).tryOut(stored.version() - 1, stored.state().orElseThrow(), layouts));
+      Recipe.Trial trial =
+          recipe.forKey(stored.key()).tryOut(stored.version() - 1, stored.state().orElseThrow(), layouts);
+      addWarnings(recipe, stored.version(), trial);
+      handles.put(stored.actor(), trial.handle());
       report.addFitting(recipe.name(), STATE);
     } catch (HoldfastException unfit) {
       report.add(recipe.name(), STATE, Severity.STUCK, unfit.getMessage(), stored.actor());

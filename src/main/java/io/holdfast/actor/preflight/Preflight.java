@@ -6,6 +6,7 @@ import io.holdfast.actor.preflight.Review.Caution;
 import io.holdfast.actor.preflight.StoredData.SchedulePage;
 import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.call.ActorNames;
@@ -92,12 +93,33 @@ public final class Preflight {
     code.declared().stream().filter(Declared::hasActors).forEach(type -> actors.put(type.name(), type));
     code.declared().stream().filter(type -> !type.isJava() || !type.hasActors())
         .forEach(type -> tasks.put(type.name(), type));
+    code.declared().stream().filter(Declared::hasKeys)
+        .forEach(type -> reviewers.put(type, new Reviewer(Optional.empty(), List.of())));
   }
 
   /** @throws HoldfastException if the host denies a read, or stays unavailable */
   public void run() {
-    code.declared().forEach(this::compare);
-    actors.values().forEach(this::checkStates);
+    try {
+      if (!names.isEmpty()) {
+        checkAll();
+      }
+    } catch (Denied denied) { // the states of keys need fewer rights, so they are still checked
+      if (actors.isEmpty() || !actors.values().stream().allMatch(Declared::hasKeys)) {
+        throw denied;
+      }
+      report.add("", "waiting call", Severity.UNCHECKED, denied.getMessage());
+    }
+  }
+
+  private void checkAll() {
+    for (Declared type : code.declared()) {
+      if (type.hasKeys()) {
+        compareMethods(type);
+      } else {
+        compare(type);
+      }
+    }
+    actors.values().stream().filter(type -> !type.hasKeys()).forEach(this::checkStates);
     HostPages.begin(after -> host.calls(names, after.orElse("")), StoredCallPage::next,
         page -> checkCalls(page.calls())).run();
     if (!changedAmounts.isEmpty()) {
@@ -141,6 +163,13 @@ public final class Preflight {
     code.remember(type.name(), all);
   }
 
+  /** Only a host that has the class of some keys describes their methods. */
+  private void compareMethods(Declared type) {
+    HostPages.begin(() -> host.schemas(type.name())).get().remembered().stream().map(ClassSchema::parse)
+        .filter(each -> !each.operations().isEmpty()).reduce((earlier, later) -> later).ifPresent(old ->
+            changes.put(type, new SchemaChanges(type, old, ClassSchema.parse(type.schema().orElseThrow()))));
+  }
+
   /** Names the components of the state that the earlier version lacks, if its schema is known. */
   private static String fieldsBeyond(long version, Declared type, List<Value> known) {
     List<String> fields = known.stream().map(ClassSchema::parse).filter(each -> each.version() == version)
@@ -167,6 +196,16 @@ public final class Preflight {
     read(states.stream().map(state -> new Sample(state.actor(), "state", "", state.version(),
         state.state().orElseThrow())).map(state -> new Check(state,
             trial -> reviewers.get(type).ofState(state.actor(), state.version(), state.value(), trial))).toList());
+    checkEntries(type, states);
+  }
+
+  /** Checks the entries of these keys. Their instances have got these handles, and have taken their states. */
+  void checkEntries(String type, List<StoredState> keys, Map<String, Object> handles) {
+    code.useHandles(handles);
+    checkEntries(actors.get(type), keys.stream().filter(each -> handles.containsKey(each.actor())).toList());
+  }
+
+  private void checkEntries(Declared type, List<StoredState> states) {
     Deque<Runnable> begun = new ArrayDeque<>();
     for (StoredState state : states) {
       for (String name : state.entries().orElse(Map.of()).keySet()) {
@@ -181,15 +220,16 @@ public final class Preflight {
   }
 
   private void checkEntries(Declared type, String actor, String name, List<StoredEntry> entries) {
-    Boolean hasTextKeys = type.textKeys().get(name);
+    Boolean hasTextKeys = code.textKeys(type, actor).get(name);
     List<Check> checks = new ArrayList<>();
     for (StoredEntry entry : entries) {
       Function<Trial, Review> review = trial -> reviewers.get(type).ofEntry(actor, name, entry, trial);
       if (hasTextKeys != null && hasTextKeys == entry.key() instanceof StringValue) {
         checks.add(new Check(new Sample(actor, "entry", name, entry.version(), entry.value()), review));
       } else {
-        report.add(type.name(), review.apply(Trial.of(List.of(hasTextKeys == null
-            ? Objection.toUndeclared(name, entry.version() < type.version())
+        report.add(type.name(), review.apply(Trial.of(List.of(hasTextKeys == null && type.hasKeys()
+            ? Objection.toUndeclaredByKey(name)
+            : hasTextKeys == null ? Objection.toUndeclared(name, entry.version() < type.version())
             : new Objection(Severity.STUCK, "the keys of the entries '" + name + "' are stored as "
                 + (hasTextKeys ? "numbers" : "text") + "; keep the type of the keys")))));
       }
@@ -214,7 +254,8 @@ public final class Preflight {
           call.names());
       Declared type = declaring(callee);
       if (type != null) {
-        checks.add(new Check(new Sample(callee.type, callee.isTask ? "task" : "operation", callee.name, 0,
+        String reader = callee.isTask ? "task" : isMessageToKey(call, type) ? "message" : "operation";
+        checks.add(new Check(new Sample(callee.type, reader, callee.name, 0,
             call.call().args(), call.names(), call.slot(), call.actor()), trial -> trial.objections().isEmpty()
                 ? new Review(place, "", example, 0, type.version(), objectionsOfSchemas(call, callee),
                     reviewers.get(type).ofCall(callee.name, call.call().args(), call.names()))
@@ -225,6 +266,11 @@ public final class Preflight {
       }
     }
     read(checks);
+  }
+
+  /** A key takes the arguments of a message by their positions, whatever names they were stored with. */
+  private static boolean isMessageToKey(StoredCall call, Declared target) {
+    return target.hasKeys() && call.kind().equals("message");
   }
 
   /** @param type whose unit the call has: its target, or the sender of a task */
@@ -269,7 +315,7 @@ public final class Preflight {
     }
     int positional = Reviewer.positional(call.call().args()).size();
     List<Objection> all = new ArrayList<>(own.ofCall(callee.name, callee.isTask,
-        call.names().isPresent() ? 0 : positional));
+        call.names().isPresent() && !isMessageToKey(call, own.type()) ? 0 : positional));
     if (call.slot().isPresent() && call.resultOf().isPresent()) {
       int position = call.slot().get() instanceof IntValue at ? (int) at.value() : positional;
       Value parameter = call.names().filter(known -> position < known.size())
@@ -284,7 +330,8 @@ public final class Preflight {
 
   /** A class would ask for newer code, which is no help to somebody who is about to roll back. */
   private Optional<List<Objection>> ofRollback(Sample sample) {
-    return Optional.ofNullable(actors.get(sample.type())).filter(type -> sample.version() > type.version())
+    return Optional.ofNullable(actors.get(sample.type()))
+        .filter(type -> sample.version() > type.version() && !type.hasKeys())
         .map(type -> List.of(new Objection(Severity.STUCK, "they have version " + sample.version() + "; run 'holdfast "
             + "migrate " + type.name() + "/ --to " + type.version() + "' while the newer class still runs")));
   }

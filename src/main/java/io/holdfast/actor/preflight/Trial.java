@@ -33,6 +33,12 @@ public record Trial(List<Objection> objections, long version, Optional<Value> re
       return new Objection(isMeant ? Severity.NOTE : Severity.STUCK, "the class does not declare the entries '" + name
           + "'" + (isMeant ? "" : "; declare them, or raise its version to do without them"));
     }
+
+    /** A key cannot do without its entries. */
+    public static Objection toUndeclaredByKey(String name) {
+      return new Objection(Severity.STUCK, "the class does not declare the entries '" + name + "'; declare them under "
+          + "that name with Self.entries");
+    }
   }
 
   /**

@@ -43,6 +43,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -400,6 +401,7 @@ public final class LoadedActor implements ActorSite {
     OutboxOwner sender = cell.sender();
     runtime.lastKept().onSuccess(durable -> table.outboxes.forget(sender, object.data().outbox()));
     object.forgetStored();
+    Optional.ofNullable(actorClass()).ifPresent(type -> type.dropped(cell.name));
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();
   }

@@ -72,7 +72,7 @@ final class TableIndexes {
 
   private void followClasses() {
     Map<String, List<HeapRows>> now = new HashMap<>();
-    table.classes.models().forEach(model -> table.classes.runningSchema(model.name()).map(ClassSchema::indexes)
+    table.classes.models().forEach(model -> table.classes.stateSchema(model.name()).map(ClassSchema::indexes)
         .filter(all -> !all.isEmpty()).ifPresent(all -> now.put(model.name(), all.stream()
             .map(index -> find(model.name(), index).orElseGet(() -> new HeapRows(index))).distinct().toList())));
     Map<String, List<HeapRows>> before = byType;

@@ -188,7 +188,7 @@ public final class ActorRevert {
 
   private StoredValues withFields(StoredValues present) {
     long version = present.state().version();
-    ClassSchema schema = home.actorClass().schema().filter(running -> running.version() == version
+    ClassSchema schema = home.actorClass().stateSchema().filter(running -> running.version() == version
         && asked.fields().stream().allMatch(each -> each.version() == version)).orElseThrow(() -> new BadArguments(
             refused("its class stores another version than the fields have; let the deployment or the rollback end, "
                 + "and repeat the revert")));

@@ -79,7 +79,12 @@ public final class StateFilter {
 
   /** The indexes of the running class that serve it, the best first. If it sorts, then by its first column. */
   public List<IndexRange> ranges(boolean sorts) {
-    return versions.running == null ? List.of() : IndexRange.among(versions.running.indexes(), bounds(), order(sorts));
+    return indexed() == null ? List.of() : IndexRange.among(indexed().indexes(), bounds(), order(sorts));
+  }
+
+  /** Null without a class. */
+  private ClassSchema indexed() {
+    return versions.running != null ? versions.running : versions.ofPlainClass;
   }
 
   /** The paths of an index that would serve it; empty if none could. */
@@ -97,11 +102,11 @@ public final class StateFilter {
   }
 
   private List<KeyBound> bounds() {
-    return conditions.stream().map(each -> each.boundIn(versions.running)).filter(Objects::nonNull).toList();
+    return conditions.stream().map(each -> each.boundIn(indexed())).filter(Objects::nonNull).toList();
   }
 
   private List<Field> order(boolean sorts) {
-    return sorts ? columns.get(0).reader.columnIn(versions.running) : null;
+    return sorts ? columns.get(0).reader.columnIn(indexed()) : null;
   }
 
   /** In the order in which they are tried. The first also takes the conditions that fit none. */

@@ -3,10 +3,12 @@ package io.holdfast.actor.store;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.fields.PlainFields;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.SortKey;
 import io.holdfast.system.MappedIterator;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -104,10 +106,17 @@ public final class IndexRows {
     try {
       StateSet its = state.get();
       return its == null ? List.of()
-          : SortKey.joined(index.keysOf(its.version(), its.state()), List.of(SortKey.ofName(actor)));
+          : SortKey.joined(keysOf(index, its), List.of(SortKey.ofName(actor)));
     } catch (RuntimeException broken) { // the search that reads it will say why
       return List.of(IndexSchema.UNDECIDED + SortKey.ofName(actor));
     }
+  }
+
+  /** Throws if the state has fields that no search can read. */
+  public static List<String> keysOf(IndexSchema index, StateSet stored) {
+    DictValue state = stored.state();
+    return index.keysOf(stored.version(), state, column -> index.ofFields()
+        .map(type -> PlainFields.one(state, type, column.getFirst().name(), column.size() + 1)).orElse(state));
   }
 
   /** Returns a supplier that decodes the state only once. */

@@ -1,7 +1,8 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.actor.Actors;
-import io.holdfast.actor.plain.PerKeyRules;
+import io.holdfast.actor.java.DryReader;
+import io.holdfast.actor.plain.PerKeyClass;
 import io.holdfast.actor.preflight.Findings;
 import io.holdfast.actor.preflight.NewCode;
 import io.holdfast.actor.preflight.ObjectPreflight;
@@ -14,6 +15,8 @@ import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.RecipeDeployment;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.host.objects.PerKeyDeployment;
+import io.holdfast.object.instance.CallRules;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.server.settings.DeployedClasses;
 import io.holdfast.server.settings.Setting;
@@ -110,14 +113,14 @@ public final class PreflightCommand implements CliCommand {
         if (client.isUser() && (!code.declared().isEmpty() || recipes.stream().anyMatch(Recipe::isPerKey))) {
           terminal.say("states and entries are checked only for the actors that this user may read");
         }
-        if (!code.declared().isEmpty()) {
-          checkActors(host, code, report, terminal);
-        } else if (recipes.isEmpty()) {
+        if (code.declared().isEmpty() && recipes.isEmpty()) {
           throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors"
               + (hasJava ? ", durable object or singleton" : "") + "; give the code that you are about to deploy");
         }
         new ObjectPreflight(host, vertx, recipe -> RecipeDeployment.typeOf(recipe).name(),
-            recipe -> PerKeyRules.check(recipe, RecipeDeployment.typeOf(recipe).model()), report).run(recipes);
+            recipe -> ((DryReader) code).addKeys(classOfKeys(recipe)), report).run(recipes, () -> new Preflight(host,
+                code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK), report,
+                checked -> show(checked, terminal)));
         done.complete(reporting.print(report, client.json(), terminal));
       } catch (RuntimeException | Error e) {
         done.fail(e);
@@ -125,9 +128,9 @@ public final class PreflightCommand implements CliCommand {
     }, "preflight").start()));
   }
 
-  private void checkActors(HostData host, NewCode code, Findings report, Terminal terminal) {
-    new Preflight(host, code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK), report,
-        checked -> show(checked, terminal)).run();
+  private static PerKeyClass classOfKeys(Recipe recipe) {
+    return new PerKeyClass(
+        new PerKeyDeployment(recipe, CallRules.DEFAULT, RecipeDeployment.typeOf(recipe).model(), null, null));
   }
 
   /** Returns the actors, and adds the durable objects and singletons to the list. Other verticles store nothing. */

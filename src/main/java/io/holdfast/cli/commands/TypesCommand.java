@@ -59,8 +59,7 @@ public final class TypesCommand implements CliCommand {
       throw new NoSuchObject("the host shows you no actors" + CURE);
     }
     classes.stream().filter(each -> each.schema() == Value.none()).forEach(each -> terminal.say("warning: '"
-        + each.type() + "' has no schema, so its operations take and return anything. Its class is deployed with "
-        + "perKey, or its worker has sent none"));
+        + each.type() + "' has no schema, so its operations take and return anything. Its worker has sent none"));
     if (client.json()) {
       classes.forEach(each -> terminal.out().println(ValueJson.toText(JavaValues.toValue(each))));
     } else {

@@ -5,7 +5,10 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectType;
+import io.holdfast.object.instance.CallRules;
+import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
 import io.vertx.core.Context;
@@ -71,6 +74,15 @@ public interface Extension {
   /** For an import that raises all numbers: returns an encoded fact, with this number if it holds one. */
   default byte[] renumbered(byte[] fact, long number) {
     return fact;
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the class has an annotation of ours without effect. Blocks. */
+  default void checkMarks(Recipe recipe, TypeModel model, boolean isOnEventLoop) {
+  }
+
+  /** Adds what the annotations of the class say to the rules of its deployment. */
+  default CallRules rulesOf(Recipe recipe, CallRules given) {
+    return given;
   }
 
   /** Gives a plain class an object for each key. Blocks, and throws if the class cannot work so. */

@@ -61,6 +61,13 @@ public final class PlainFields {
     return new PlainFields(state, Type.ANYTHING).fields(state, type.core(), key -> key.equals(name), levels);
   }
 
+  /** Whether a part of a stored state refers to another part, or is referred to. */
+  public static boolean hasReferences(Value part) {
+    return part instanceof ListValue list ? list.items().stream().anyMatch(PlainFields::hasReferences)
+        : part instanceof DictValue dict && (dict.get(ID) != null || dict.get(SAME) != null
+            || dict.get(DATA) == null && dict.entries().values().stream().anyMatch(PlainFields::hasReferences));
+  }
+
   private Value read(Value stored, Type declared, int levels) {
     if (++parts > MOST_PARTS || ++depth > DEEPEST) {
       throw new IllegalArgumentException("its objects refer to each other too often");

@@ -50,6 +50,8 @@ public final class Recipe implements Cloneable {
   private boolean removesListeners;
   private List<Hook<?>> hooks = List.of();
   private Supplier<Map<String, Object>> beans = Map::of;
+  private Class<?> triedType; // this and the next: null until the factory has made the instance of a made-up key
+  private Object triedHandle;
 
   private record KeyFactory(Object code, BiFunction<String, Object, ?> instances, Function<String, ?> handles) {
   }
@@ -65,8 +67,9 @@ public final class Recipe implements Cloneable {
    *
    * @param state what it would store instead; null if that is the same, or if it stores nothing
    * @param unknown the stored fields that it does not have, as {@code Class.field}
+   * @param handle of the instance; null if it has none
    */
-  public record Trial(DictValue state, Set<String> unknown) {
+  public record Trial(DictValue state, Set<String> unknown, Object handle) {
   }
 
   /** @param storesFields true for a durable object, false for a singleton. A state form is stored in both cases */
@@ -389,18 +392,36 @@ public final class Recipe implements Cloneable {
   /**
    * Looks at the instance of a made-up key, so that a deployment fails before the first call would. Runs the factory.
    *
+   * @return a recipe that knows what the instance has shown
    * @throws HoldfastException if no key could be stored. A factory that throws or returns null may be right to refuse
    *     that key
    */
-  public void requireStorableKeys() {
+  public Recipe requireStorableKeys() {
+    Recipe tried = forKey(key);
     try {
-      with(copy -> copy.factory = () -> Objects.requireNonNull(factory.get())).new Factory()
-          .lookAtTwin(instance -> stateOf(instance, new StateLayouts()).first());
+      with(copy -> copy.factory = () -> {
+        Object handle = newHandle();
+        Object instance = Objects.requireNonNull(keys.instances.apply(key, handle));
+        tried.triedType = instance.getClass();
+        tried.triedHandle = handle;
+        return instance;
+      }).new Factory().lookAtTwin(instance -> stateOf(instance, new StateLayouts()).first());
     } catch (HoldfastException unfit) {
       if (!isThrownByUser(unfit)) {
         throw unfit;
       }
     }
+    return tried;
+  }
+
+  /** The class of its instances, as far as that is known. */
+  public Class<?> instanceType() {
+    return triedType != null ? triedType : type;
+  }
+
+  /** The handle that {@link #requireStorableKeys} has given to an instance; null for none. */
+  public Object triedHandle() {
+    return triedHandle;
   }
 
   /**
@@ -416,17 +437,18 @@ public final class Recipe implements Cloneable {
 
   /** The same for one of many keys. */
   public Trial tryOut(long version, DictValue stored, StateLayouts shared) {
-    Object instance = newInstance();
+    Object handle = newHandle();
+    Object instance = isPerKey() ? newInstanceWith(handle) : newInstance();
     boolean hasRealData = false;
     try {
       if (!hasState()) {
-        return new Trial(null, Set.of());
+        return new Trial(null, Set.of(), null);
       }
       requireRules(instance, shared);
       InstanceState state = stateOf(instance, shared);
       hasRealData = stored != null;
       DictValue toStore = stored == null ? state.first() : state.take(version, stored);
-      return new Trial(toStore, state.unknown());
+      return new Trial(toStore, state.unknown(), handle);
     } finally {
       if (!hasRealData || !InstanceRules.flushesOnClose(this, instance)) {
         PlainObject.close(name, instance);

@@ -83,7 +83,7 @@ public final class ActorAudit {
   public static Map<Long, FactSheet> of(Host host, int partition, boolean isAtRest) {
     ActorAudit audit = new ActorAudit(host, partition, isAtRest);
     ActorClasses classes = actorsOf(host).classes();
-    classes.models().forEach(type -> classes.runningSchema(type.name())
+    classes.models().forEach(type -> classes.stateSchema(type.name())
         .ifPresent(schema -> schema.indexes().forEach(index -> audit.auditIndex(type.name(), index))));
     if (audit.table != null) {
       audit.cells.stream().filter(cell -> cell.isStored).forEach(audit::auditTimer);
@@ -147,7 +147,8 @@ public final class ActorAudit {
     Function<FactSheet, List<String>> rowsOf = facts -> Stream.ofNullable(facts.state())
         .filter(any -> ActorNames.type(facts.actor).equals(type))
         .flatMap(state -> state.version() >= since && state.version() <= version
-            ? index.keysOf(version, state.state()).stream() : Stream.of(IndexSchema.UNDECIDED))
+            ? IndexRows.keysOf(index, new ActorFact.StateSet(version, state.state())).stream()
+            : Stream.of(IndexSchema.UNDECIDED))
         .map(keys -> keys + SortKey.ofName(facts.actor)).sorted().toList();
     Set<String> onDisk = file.indexes.read(IndexRows.idOf(type, index), ActorAudit::allOf); // null until it is built
     if (onDisk != null || isAtRest) {

@@ -306,7 +306,8 @@ class KeysEverywhereTest {
     assertThat(host.out("history account/undone")).contains("balance 1 -> 51");
     String revert = "revert account/undone --time " + start + " --changed-by open --before-first --yes";
 
-    assertThat(refusalOf(revert + " --only level")).contains("perKey", "without --only");
+    host.out(revert + " --only creditLine");
+    assertThat(host.out("state account/undone")).contains("\"creditLine\":\"0\"", "\"openedAt\":\"2026");
     host.out(revert);
     assertThat(await(objects.call("account/undone", "opened_at"))).isEqualTo(Value.none());
     assertThat(await(account("account/undone").balance())).isEqualTo(51);
@@ -357,7 +358,7 @@ class KeysEverywhereTest {
     assertThat(host.out("top --once")).containsPattern("\nknown +4 ");
     assertThat(host.request("/metrics", null)).contains("holdfast_actors{type=\"known\"} 4");
     assertThat(host.request("/api/openapi.json", null)).contains("/api/actors/known/{key}/credit_line");
-    assertThat(succeeded(host.run("types known")).text()).contains("credit_line(", "deployed with perKey");
+    assertThat(succeeded(host.run("types known")).text()).contains("credit_line(): ", "pay(...args: unknown[])");
   }
 
   private static boolean isOnDisk(String text) throws IOException {

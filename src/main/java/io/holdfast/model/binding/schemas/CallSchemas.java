@@ -1,5 +1,6 @@
 package io.holdfast.model.binding.schemas;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.model.Default;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.Names;
@@ -7,6 +8,8 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.schemas.StoredFields.StoredField;
+import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.plain.ResultShape;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.TypeParser;
@@ -17,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -52,12 +56,46 @@ public final class CallSchemas extends JavaSchemas {
     return document(DictValue.of("state", describe(TYPES.constructType(state))));
   }
 
-  /** Describes the parameters of a plain class's methods, unless they are overloaded. It declares no state. */
+  /** Adds the classes of entries to the document of a state. */
+  public DictValue withEntries(DictValue state, Map<String, Class<?>> entries) {
+    Map<Value, Value> described = new LinkedHashMap<>();
+    new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
+    Map<Value, Value> definitions = new LinkedHashMap<>();
+    Stream.of(state, document(state)).forEach(each -> definitions.putAll(((DictValue) each.get("$defs")).entries()));
+    return with(with(state, "entries", new DictValue(described)), "$defs", new DictValue(definitions));
+  }
+
+  /** Describes a plain class's methods, unless they are overloaded or take references. It declares no state. */
   public Value ofPlainMethods(TypeModel type) {
     Map<Value, Value> all = new LinkedHashMap<>();
-    type.operations().stream().filter(each -> each.plain() != null && !each.plain().takesReferences()).forEach(each ->
-        all.put(Value.of(each.name()), DictValue.of("parameters", parameters(each), "result", DictValue.of())));
+    Stream.concat(type.operations().stream(), type.internal().stream())
+        .filter(each -> each.plain() != null && !each.plain().takesReferences())
+        .filter(each -> canDescribe(trial -> trial.parameters(each)))
+        .forEach(each -> all.put(Value.of(each.name()), with(DictValue.of("parameters", parameters(each),
+            "result", resultOf(each.plain())), "x-formerly", each.formerly())));
     return document(with(ClassSchema.OF_FIELDS.toValue(), "operations", new DictValue(all)));
+  }
+
+  /** A result travels as it is. So a record in a set stays a tuple, which its schema would not say. */
+  private DictValue resultOf(PlainMethod method) {
+    ResultShape shape = method.shape();
+    JavaType result = shape.item() == null ? shape.awaited() : TYPES.constructCollectionType(List.class, shape.item());
+    boolean isData = !shape.mayBeItself() && !method.returnsReference() && canDescribe(trial -> {
+      DictValue described = trial.describe(result);
+      return trial.hasTuples ? null : described;
+    });
+    return isData ? describe(result) : DictValue.of();
+  }
+
+  /** A plain class may use any types. A failure would leave this document incomplete, so another one tries first. */
+  private static boolean canDescribe(Function<CallSchemas, DictValue> part) {
+    CallSchemas trial = new CallSchemas();
+    try {
+      DictValue described = part.apply(trial);
+      return described != null && TypeParser.parse(trial.document(described)) != null;
+    } catch (RuntimeException | LinkageError | StackOverflowError hasNoSchema) {
+      return false;
+    }
   }
 
   public ClassSchema ofTasks(TypeModel type) {

@@ -102,6 +102,7 @@ public class JavaSchemas {
   private final Map<Value, Value> definitions = new LinkedHashMap<>();
   private final Set<String> ignoredMarks = new LinkedHashSet<>();
   private boolean hasMarks;
+  boolean hasTuples; // whether a type so far has a record in a set or as a key
   private int unchecked; // how many types with @JsonTypeInfo are around the present one
 
   private static void scalar(DictValue schema, Class<?>... types) {
@@ -198,6 +199,7 @@ public class JavaSchemas {
 
   /** As a key and in a set, a record is the tuple of its components, even if it has a {@code @JsonValue}. */
   private DictValue hashed(JavaType type) {
+    hasTuples |= type.isRecordType() || SealedConversion.isOne(type.getRawClass());
     // Any other value than a scalar may itself be a list, which only the class can read.
     List<JavaType> parts = !type.isRecordType() || !SCALARS.containsKey(jsonValueOf(type)) ? List.of()
         : StoredFields.plain(type).all().stream().map(StoredFields.StoredField::type).toList();

@@ -94,7 +94,8 @@ public record ReadersClasses(String type, Class<?> declaration, Class<?> value, 
   public List<Long> versions(TypedReads host) {
     List<Class<?>> classes = Stream.of(declaration, value).filter(Objects::nonNull).toList();
     Map<String, Long> claims = claimsOf(type, classes.stream());
-    List<ClassSchema> known = Stream.concat(host.known().stream(), Stream.ofNullable(host.running())).toList();
+    List<ClassSchema> known = Stream.concat(host.known().stream(), Stream.ofNullable(host.running()))
+        .filter(each -> !each.isOfFields()).toList(); // those of a plain class have no version
     List<ClassSchema> fitting = known.stream().filter(each -> fits(each, known)).toList();
     if (!claims.isEmpty()) {
       long claim = Collections.max(claims.values());
