@@ -445,6 +445,12 @@ public final class OperationModel {
         : limitsResult ? ResultLimit.convert(object, result::toValue) : result.toValue(object);
   }
 
+  /** The same for a result that may have references. */
+  public Value resultValue(Object object, ReferenceScope scope) {
+    return object == null || object instanceof Number || object instanceof String || object instanceof Boolean
+        ? resultValue(object) : scope.apply(() -> resultValue(object));
+  }
+
   /** @throws Failed if a caller in Java would get something else than this result */
   public void checkResultArrives(Object object) {
     try {

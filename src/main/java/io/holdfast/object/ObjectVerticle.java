@@ -511,18 +511,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
 
   @Override
   public <T> Future<T> runOnWorker(Callable<T> blocking) {
-    ContextInternal current = ContextInternal.current(); // of the operation, if one runs
-    ContextInternal there = current != null && current.unwrap() == code ? current : code;
-    if (code.isEventLoopContext()) {
-      return CallbackOrder.startAtOnce(() -> there.executeBlocking(blocking, true));
-    }
-    return Future.future(result -> there.runOnContext(onWorker -> { // so it never runs beside its own callbacks
-      try {
-        result.complete(blocking.call());
-      } catch (Exception | Error e) {
-        result.tryFail(e);
-      }
-    }));
+    return ObjectWorkers.run(code, blocking);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
@@ -21,21 +22,23 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.model.reference.ReferenceScope;
-import io.holdfast.object.loop.OperationContext;
+import io.holdfast.object.instance.MethodRunner;
+import io.holdfast.object.loop.ObjectWorkers;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 
 /** One call of a plain class's method. It begins and ends on the actor's loop, and runs on the instance's context. */
 final class PerKeyTurn implements CodeTurn {
+  private static final Cancelled CUT_OFF = new Cancelled("the call has ended without its method");
+
   private final PerKeyCode code;
   private final InstanceLife life;
   private final Activation activation;
   private final OperationModel operation;
   private final StateSet stored;
-  private Promise<Value> outcome; // null unless it is awaited
+  private MethodRunner runner; // null unless it is awaited
   // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
   private StateSet changed;
   private StateSet fresh; // for entries, which need a stored state; null if the key has one
@@ -43,9 +46,6 @@ final class PerKeyTurn implements CodeTurn {
   private boolean isSpoilt; // a read has thrown, and has changed the instance
   private volatile boolean hasFinished;
   private volatile EffectScope open; // null unless the user's code runs; that may go on in another thread
-  // guarded by this, so that no interrupt reaches the thread's next task
-  private Thread thread;
-  private boolean isOver;
 
   PerKeyTurn(PerKeyCode code, InstanceLife life, Activation activation) {
     this.code = code;
@@ -57,32 +57,13 @@ final class PerKeyTurn implements CodeTurn {
 
   @Override
   public Future<?> run() {
-    Future<Value> result = life.isOnLoop ? callMethod() : Future.future(done -> life.execute(() -> onWorker(done)));
-    if (result.isComplete()) {
+    Future<Value> result = life.isOnLoop ? callMethod() : null;
+    if (result != null && result.isComplete()) {
       return result;
     }
-    outcome = Promise.promise();
-    result.onComplete(outcome::tryComplete, outcome::tryFail);
-    return outcome.future();
-  }
-
-  private void onWorker(Promise<Value> done) {
-    synchronized (this) {
-      if (isOver) {
-        return;
-      }
-      thread = Thread.currentThread();
-    }
-    Runnable leave = activation.context().enter();
-    Future<Value> result = callMethod();
-    leave.run();
-    synchronized (this) {
-      thread = null;
-      if (isOver) {
-        Thread.interrupted();
-      }
-    }
-    result.onComplete(done);
+    runner = new MethodRunner(activation.context());
+    return result != null ? runner.abortable(result)
+        : runner.runOn(task -> ObjectWorkers.run(life.context, task), this::callMethod).compose(runner::abortable);
   }
 
   private Future<Value> callMethod() {
@@ -164,9 +145,7 @@ final class PerKeyTurn implements CodeTurn {
 
   private Value valueOf(Object result) {
     try {
-      return result == PlainMethod.ITSELF ? life.scope.own()
-          : result == null || result instanceof Number || result instanceof String ? operation.resultValue(result)
-          : life.scope.apply(() -> operation.resultValue(result));
+      return result == PlainMethod.ITSELF ? life.scope.own() : operation.resultValue(result, life.scope);
     } catch (ResultLimit.Oversized e) {
       throw e.afterUndoOf(operation.name());
     } catch (RuntimeException | StackOverflowError e) {
@@ -193,8 +172,8 @@ final class PerKeyTurn implements CodeTurn {
 
   /** Ends a call that is awaited. */
   void fail(HoldfastException why) {
-    if (outcome != null) {
-      outcome.tryFail(why);
+    if (runner != null) {
+      runner.abort(why, false); // the next call gets another instance
     }
   }
 
@@ -202,22 +181,13 @@ final class PerKeyTurn implements CodeTurn {
   public void end(boolean tookEffect) {
     open = null;
     if (!hasFinished) {
-      cutOff();
+      fail(CUT_OFF);
+      activation.context().cancelResult();
     } else if (tookEffect && !activation.onlyReads()) {
       life.unstored.set(null);
     }
     code.ended(tookEffect ? !activation.effects().deletes()
         : hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
-  }
-
-  private void cutOff() {
-    synchronized (this) {
-      isOver = true;
-      if (thread != null && !OperationContext.isSuspended(thread)) {
-        thread.interrupt();
-      }
-    }
-    activation.context().cancelResult();
   }
 
   /** Only the method's own exception is an answer. A factory may succeed at the next attempt. */

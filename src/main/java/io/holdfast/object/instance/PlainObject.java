@@ -15,7 +15,6 @@ import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.MethodThreads;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.UserObject;
-import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.reference.InstanceReferences;
@@ -135,9 +134,10 @@ public abstract class PlainObject<F> extends UserObject<F> {
       Object result = runOnLoop(run, operation, target, arguments, scope);
       return result instanceof Future<?> later ? outcomeOf(run, later, operation, scope) : result;
     }
-    Callable<Object> step = inContext(run.interruptible(step(operation, target, arguments, scope)));
+    Callable<Object> step = step(operation, target, arguments, scope);
     Function<Future<?>, Future<Object>> finish = afterFuture(operation);
-    return run.abortable(thread == MethodThread.WORKER ? host.runOnWorker(step) : ownThreads().run(call, method, step))
+    return run.runner.runOn(task -> thread == MethodThread.WORKER ? host.runOnWorker(task)
+            : ownThreads().run(call, method, task), step)
         .compose(result -> result instanceof Future<?> later ? finish.apply(outcomeOf(run, later, operation, scope))
             : Future.succeededFuture(result));
   }
@@ -162,11 +162,11 @@ public abstract class PlainObject<F> extends UserObject<F> {
   /** Waits for the Future that a method has returned. On any thread. */
   private Future<?> outcomeOf(RunningMethod run, Future<?> returned, OperationModel operation, ReferenceScope scope) {
     if (!isReentrant() || returned.isComplete()) {
-      return run.abortable(afterCallbacks(returned));
+      return run.runner.abortable(afterCallbacks(returned));
     }
     stepAside(run.call);
     // The result may be a part of the instance, so it is copied before the next call can change it.
-    return run.abortable(afterCallbacks(returned.compose(result -> {
+    return run.runner.abortable(afterCallbacks(returned.compose(result -> {
       ContextInternal code = host().codeContext();
       if (code.inThread() && onWorker != code.isEventLoopContext()) {
         return Future.succeededFuture(copyOf(result, operation, scope));
@@ -177,7 +177,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   static Object copyOf(Object result, OperationModel operation, ReferenceScope scope) {
     try {
-      return scope.apply(() -> operation.resultValue(result));
+      return operation.resultValue(result, scope);
     } catch (ResultLimit.Oversized e) {
       throw e.afterRunOf(operation.name()); // a second attempt might find only the rest of an Iterable
     } catch (RuntimeException | StackOverflowError noValue) {
@@ -212,24 +212,11 @@ public abstract class PlainObject<F> extends UserObject<F> {
     return threads;
   }
 
-  /** Lets another thread run the step as the present operation. */
-  private Callable<Object> inContext(Callable<Object> step) {
-    OperationContext context = operationContext();
-    return () -> {
-      Runnable leave = context.enter();
-      try {
-        return step.call();
-      } finally {
-        leave.run();
-      }
-    };
-  }
-
   final Future<Object> performLater(OperationModel operation, Arguments arguments, RunningMethod run) {
     Runnable leave = operationContext().enter();
     try {
       requireAlive();
-      run.requireNotAborted();
+      run.runner.requireNotAborted();
       Object result = perform(operation, arguments, run);
       return result instanceof Future<?> later ? later.map(value -> value) : Future.succeededFuture(result);
     } catch (Throwable thrown) {

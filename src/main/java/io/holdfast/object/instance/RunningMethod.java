@@ -12,8 +12,6 @@ import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.overview.Finding;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.util.concurrent.Callable;
 
 /**
  * One call of a plain object's method, which an operator or a time limit can abort. The host then stops waiting for
@@ -21,23 +19,18 @@ import java.util.concurrent.Callable;
  * safe for two.
  */
 final class RunningMethod extends RunningCall {
+  final MethodRunner runner;
   private final PlainObject<?> owner;
-  private final OperationContext context;
   private StallWatch<RunningCall> watch; // null unless it is awaited at a host
   private Clock.Timer limit;
   private boolean isOnLoop;
   private long onLoopSinceMs;
   private long innerMs; // of the objects that it has called on the same loop
-  // guarded by this, so that no interrupt reaches the thread's next task
-  private Thread thread;
-  private boolean needsThread;
-  private Promise<?> awaited;
-  private Unknown abortion;
 
   RunningMethod(PlainObject<?> owner, Call call, Origin origin, OperationContext context) {
     super(owner, call, origin);
     this.owner = owner;
-    this.context = context;
+    runner = new MethodRunner(context);
   }
 
   /** The name of a child is a capability, so this leaves it out. */
@@ -60,47 +53,6 @@ final class RunningMethod extends RunningCall {
 
   boolean isOnLoop() {
     return isOnLoop;
-  }
-
-  /** Returns the same code, which an abort can interrupt. */
-  synchronized Callable<Object> interruptible(Callable<Object> code) {
-    needsThread = true;
-    return () -> {
-      runsOn(Thread.currentThread());
-      try {
-        return code.call();
-      } finally {
-        runsOn(null);
-      }
-    };
-  }
-
-  private synchronized void runsOn(Thread own) {
-    needsThread = false;
-    thread = abortion == null ? own : null;
-    if (abortion != null) {
-      Thread.interrupted();
-    }
-    requireNotAborted();
-  }
-
-  synchronized void requireNotAborted() {
-    if (abortion != null) {
-      throw abortion;
-    }
-  }
-
-  /** Returns a Future with the same outcome, unless the call is aborted first. Callable from any thread. */
-  synchronized <T> Future<T> abortable(Future<T> step) {
-    if (abortion != null) {
-      return Future.failedFuture(abortion);
-    } else if (step.isComplete()) {
-      return step;
-    }
-    Promise<T> outcome = Promise.promise();
-    awaited = outcome;
-    step.onComplete(outcome::tryComplete, outcome::tryFail);
-    return outcome.future();
   }
 
   /** The method has not finished at once. */
@@ -128,7 +80,7 @@ final class RunningMethod extends RunningCall {
   /** Its object has ended. */
   void abandon() {
     end();
-    context.cancelResult();
+    runner.context.cancelResult();
   }
 
   /** Takes the reason as in "the call was aborted". */
@@ -137,19 +89,9 @@ final class RunningMethod extends RunningCall {
       return;
     }
     Unknown why = owner.aborts(call, call.target().name() + "." + method() + " " + reason);
-    Promise<?> released;
-    synchronized (this) {
-      abortion = why;
-      released = thread == null || OperationContext.isSuspended(thread) ? awaited : null;
-      if (released == null && thread != null) {
-        thread.interrupt();
-      }
-    }
-    if (released != null) {
-      released.tryFail(why);
-    }
+    runner.abort(why, true);
     call.fail(why);
-    context.cancelResult();
+    runner.context.cancelResult();
   }
 
   @Override
@@ -158,23 +100,27 @@ final class RunningMethod extends RunningCall {
   }
 
   @Override
-  protected synchronized String whyItHangs(String waiting) {
-    return "Its call of " + method() + " has not finished. " + waiting + ". " + (abortion != null && thread != null
-        ? whyUnstoppable() : needsThread ? "It waits for a thread: other work fills its worker pool. End that work, "
+  protected String whyItHangs(String waiting) {
+    Thread thread = runner.unstopped();
+    return "Its call of " + method() + " has not finished. " + waiting + ". " + (thread != null ? whyUnstoppable(thread)
+        : runner.waitsForThread() ? "It waits for a thread: other work fills its worker pool. End that work, "
             + "or give its deployment a pool of its own with setWorkerPoolName."
         : "'holdfast abort' with the object's name ends the call. A deployment can set a timeLimit.");
   }
 
-  private String whyUnstoppable() {
+  private static String whyUnstoppable(Thread thread) {
     return "It was aborted, but its thread '" + thread.getName() + "' ignores the interrupt. Undeploy the object, or "
         + "restart its node.";
   }
 
   /** A second abort must not claim to have helped. */
-  synchronized void requireStoppable() {
-    if (abortion != null && thread != null) {
-      thread.interrupt();
-      throw new BadArguments("the call of " + method() + " still runs. " + whyUnstoppable());
+  void requireStoppable() {
+    synchronized (runner) {
+      Thread thread = runner.unstopped();
+      if (thread != null) {
+        thread.interrupt();
+        throw new BadArguments("the call of " + method() + " still runs. " + whyUnstoppable(thread));
+      }
     }
   }
 

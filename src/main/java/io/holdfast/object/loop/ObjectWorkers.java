@@ -1,11 +1,13 @@
 package io.holdfast.object.loop;
 
 import io.holdfast.model.Origin;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.WorkerPool;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -41,6 +43,22 @@ public final class ObjectWorkers extends AbstractExecutorService {
   /** The name of the object whose context this is; null if that is not known. */
   public static String objectOf(ContextInternal context) {
     return context.workerPool().executor() instanceof ObjectWorkers own ? own.object.get() : null;
+  }
+
+  /** Runs blocking code of a user's class off the event loop, behind what is queued for the context of that class. */
+  public static <T> Future<T> run(ContextInternal code, Callable<T> blocking) {
+    ContextInternal current = ContextInternal.current(); // of the operation, if one runs
+    ContextInternal there = current != null && current.unwrap() == code ? current : code;
+    if (code.isEventLoopContext()) {
+      return CallbackOrder.startAtOnce(() -> there.executeBlocking(blocking, true));
+    }
+    return Future.future(result -> there.runOnContext(onWorker -> { // so it never runs beside its own callbacks
+      try {
+        result.complete(blocking.call());
+      } catch (Exception | Error e) {
+        result.tryFail(e);
+      }
+    }));
   }
 
   @Override

@@ -297,8 +297,7 @@ public final class InstanceReferences {
   public Value resultOf(Call call, OperationModel operation, Object result) {
     String id = ReferenceNames.childCalledBy(call.operation());
     Value value = result == PlainMethod.ITSELF ? id == null ? owner.reference() : children.require(id).reference
-        : result == null || result instanceof Number || result instanceof String || result instanceof Boolean
-            ? operation.resultValue(result) : scopeOf(call).apply(() -> operation.resultValue(result));
+        : operation.resultValue(result, scopeOf(call));
     if (id != null && operation.name().equals("close")) {
       children.end(id);
     }
