@@ -304,10 +304,11 @@ class Listeners {
 
 /**
  * @param {Reference} at
- * @returns {string} the same for the children of one type
+ * @returns {string} the same for the children of one type, and for the actors of one type
  */
 function classOf({ name, type, incarnation }) {
-  return `${rootOf(name)}*${type}*${incarnation}`;
+  const isActor = incarnation === 0 && name.startsWith(`${type}/`);
+  return `${isActor ? '' : rootOf(name)}*${type}*${incarnation}`;
 }
 
 module.exports = { Listeners, camel, deliver, isTransient, pause, rootOf };

@@ -175,7 +175,7 @@ function onAbort(signal, cancel) {
 /** @param {string | undefined} args the JSON of the arguments, if the caller has it */
 function outgoingOf(target, operation, given, args) {
   const outgoing = new Outgoing();
-  const takesListeners = !operation.parameters && target.reference?.incarnation !== 0; // not built in, and no actor
+  const takesListeners = !operation.parameters; // not built in
   const orStandIn = (value, position) => (
     !(value instanceof SharedObject) && hasCode(value) ? outgoing.candidate(value, position) : value);
   outgoing.text = args ?? outgoing.collect(() => operation.encode(takesListeners ? given.map(orStandIn) : given));

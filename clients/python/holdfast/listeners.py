@@ -7,6 +7,7 @@ import re
 import threading
 import time
 import weakref
+from enum import Enum
 from types import BuiltinMethodType, CoroutineType, MethodType
 from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Set, Tuple, TypeVar, Union
 
@@ -96,7 +97,16 @@ def may_pass_listener(proxy: Any, args: Tuple[Any, ...], named: Dict[str, Any]) 
     if not (any(map(_has_code, args)) or named and any(map(_has_code, named.values()))):
         return False
     at = getattr(proxy, "_at", None)  # a proxy for asyncio may not have found its object yet
-    return (at is None or bool(proxy_type(at))) and not hasattr(proxy, "_batch")
+    if at is not None and not proxy_type(at) and not any(map(_may_listen_to_key, (*args, *named.values()))):
+        return False
+    return not hasattr(proxy, "_batch")
+
+
+def _may_listen_to_key(value: Any) -> bool:
+    """Of all actors, only a key of `perKey` takes listeners. The usual arguments of actors must cost no question."""
+    is_record = isinstance(value, (tuple, Enum, BaseException)) or any(
+        hasattr(type(value), mark) for mark in ("__dataclass_fields__", "__pydantic_fields__", "__attrs_attrs__"))
+    return callable(value) or not is_record and _has_code(value)
 
 
 class Passing:
@@ -281,7 +291,7 @@ class Listeners:
         return None if known is None else known.get(_folded(op), [])
 
     async def _places(self, proxy: Any, op: str) -> Places:
-        places = self.known_places(proxy._at, op) if proxy_type(proxy._at) else []
+        places = self.known_places(proxy._at, op)
         if places is not None:
             return places
         try:
@@ -380,5 +390,5 @@ class Listeners:
 
 
 def _class_of(at: Reference) -> Tuple[str, str, int]:
-    """The same for the children of one type."""
-    return root_of(at.name), at.type, at.incarnation
+    """The same for the children of one type, and for the actors of one type."""
+    return root_of(at.name) if proxy_type(at) else "", at.type, at.incarnation

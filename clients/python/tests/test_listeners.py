@@ -116,6 +116,15 @@ class ThreadsTest(unittest.IsolatedAsyncioTestCase):
                 await done(talk.say(text, 1))
             self.assertEqual(("tea", 2), (await self.next(), await self.next()))
 
+    async def test_a_key_sends_the_events_of_its_stored_calls_until_it_is_deleted(self) -> None:
+        table = await done(self.client.find("table/" + self.name))
+        await done(table.join(self.heard.put))
+        with self.assertRaisesRegex(Exception, "mind your words"):
+            await done(table.say("rude"))
+        for text in "hello", "bye":
+            await done(table.say(text))
+        self.assertEqual(("hello", "bye", "ended"), (await self.next(), await self.next(), (await self.next()).kind))
+
     async def test_an_equal_method_removes_the_listener(self) -> None:
         talk = await done(self.foyer.open("tea"))
         await done(talk.join(self.heard.put))

@@ -157,3 +157,11 @@ withFoyer('the owner hears of missed events, and of the end of the object', asyn
   await foyer.drop();
   assert.equal((await next()).kind, 'ended');
 });
+
+withFoyer('a key sends the events of its stored calls until it is deleted', async ({ client, name, hear, next }) => {
+  const table = await client.find(`table/${name}`);
+  await table.join(hear);
+  await assert.rejects(table.say('rude'), /mind your words/);
+  for (const text of ['hello', 'bye']) await table.say(text);
+  assert.deepEqual([await next(), await next(), (await next()).kind], ['hello', 'bye', 'ended']);
+});

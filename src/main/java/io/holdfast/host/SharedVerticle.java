@@ -377,7 +377,7 @@ public final class SharedVerticle implements Deployable {
   /**
    * Returns an object whose ended listeners are removed by this method, as in {@code listenerRemoval(News.class,
    * "removeListener")}. The host calls it in a turn when a listener's client has gone. Name one method for each kind of
-   * listener. A durable class that takes listeners needs this.
+   * listener. A class of {@code durable} or {@code perKey} that takes listeners needs this.
    *
    * @param type the class of the instance or of its children, or a supertype
    * @param method takes only the listener, and may be private. It must accept a listener that the object does not have

@@ -2,6 +2,7 @@ package io.holdfast.contract;
 
 import static io.holdfast.kit.Await.await;
 
+import io.holdfast.actor.Self;
 import io.holdfast.bridge.CuttingProxy;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.host.SharedVerticle;
@@ -97,6 +98,33 @@ class ClientListenersTest extends ContractHost {
     }
   }
 
+  /** One for each key. */
+  public static class Table {
+    private final Self<Table> self;
+    private final List<Consumer<String>> guests = new ArrayList<>();
+
+    Table(Self<Table> self) {
+      this.self = self;
+    }
+
+    public void join(Consumer<String> guest) {
+      guests.add(guest);
+    }
+
+    void leave(Consumer<String> guest) {
+      guests.remove(guest);
+    }
+
+    public void say(String text) {
+      guests.forEach(guest -> guest.accept(text));
+      if (text.equals("rude")) {
+        throw new IllegalArgumentException("mind your words");
+      } else if (text.equals("bye")) {
+        self.delete();
+      }
+    }
+  }
+
   /** Lets the clients' tests deploy objects and break their connections. */
   public class Stagehand {
     private int made;
@@ -119,6 +147,8 @@ class ClientListenersTest extends ContractHost {
   void deploy() {
     network = await(new CuttingProxy(vertx(), bridgePort()).open());
     await(vertx().deployVerticle(SharedVerticle.ofPlain("stagehand", new Stagehand())));
+    await(vertx().deployVerticle(SharedVerticle.perKey("table", Table.class, (key, self) -> new Table(self))
+        .listenerRemoval(Table.class, "leave")));
   }
 
   @Test

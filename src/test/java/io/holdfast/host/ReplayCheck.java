@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.store.FactObject;
 import io.holdfast.journal.KeepingJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.format.FactCodec;
@@ -59,10 +60,17 @@ public final class ReplayCheck {
       Optional<Replica.Captured> next = await(objects.next());
       if (next.isEmpty()) {
         return written;
+      } else if (isActor(next.get().made())) {
+        continue;
       }
       written.put(next.get().made().object() + " #" + next.get().made().incarnation(),
           withoutEnded(KeepingJournal.written(next.get())));
     }
+  }
+
+  /** The simulation's audit compares those with the log. */
+  private static boolean isActor(Made made) {
+    return made.type().equals(FactObject.STORED.name());
   }
 
   /** Answers of sessions that have ended are forgotten by the living, and by the rebuilt when they begin to serve. */
@@ -81,7 +89,7 @@ public final class ReplayCheck {
     List<StoredRecord> records = new ArrayList<>();
     journal.read(records::add);
     for (StoredRecord record : records) {
-      if (record instanceof Made made) {
+      if (record instanceof Made made && !isActor(made)) {
         ObjectType type = types.get(made.type());
         objects.put(made.incarnation(), Replay.unborn(made, type));
       } else if (record instanceof Turn turn && turn.facts().stream().anyMatch(FactCodec::isEnd)) {

@@ -5,6 +5,7 @@ import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -39,6 +40,11 @@ public interface ActorCode {
 
   /** Drops what it has cached, so that the next operation loads the state anew. */
   default void forget() {
+  }
+
+  /** Null unless its class takes listeners. */
+  default KeyListeners listeners() {
+    return null;
   }
 
   /** The actor was unloaded, or has ended. */

@@ -13,6 +13,7 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -32,6 +33,10 @@ public interface ActorHost {
 
   default CallMeter meter(ObjectType type) {
     return CallMeter.NONE;
+  }
+
+  /** A key has dropped events, which the operator has to know. */
+  default void lost(long nowMs, Loss loss) {
   }
 
   /** Why no actor may grow now, whatever its quotas; null if they may. */

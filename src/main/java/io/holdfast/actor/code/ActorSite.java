@@ -3,6 +3,7 @@ package io.holdfast.actor.code;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.EntryStore;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.CallData;
 import io.holdfast.object.ObjectEnvironment;
@@ -44,6 +45,12 @@ public interface ActorSite extends ObjectEnvironment {
   ActorData data();
 
   EntryStore entries();
+
+  /** Why no call can run any more; null while they can. */
+  HoldfastException whyEnded();
+
+  /** Completes when the turns so far are durable, and fails if they never will be. */
+  Future<Void> durable();
 
   /** How many turns wait behind the one that runs. */
   int queuedTurns();

@@ -50,6 +50,7 @@ import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorWait;
+import io.holdfast.overview.Loss;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.StateReader;
 import io.holdfast.schema.ClassSchema;
@@ -486,6 +487,11 @@ public final class HostedActors implements OnDemandObjects {
     OfPartition(int partition, ObjectVerticle.ObjectServices own) {
       this.partition = partition;
       this.own = own;
+    }
+
+    @Override
+    public void lost(long nowMs, Loss loss) {
+      own.inUse().losses().add(nowMs, loss);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.instance.KeyedInstance;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ObjectWorkers;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.EncodedEntries;
 import io.holdfast.value.ValueJson;
@@ -48,11 +49,12 @@ final class InstanceLife implements KeyScope {
   private boolean isWatched;
   private DictValue first; // the state of a key that has none stored
 
-  InstanceLife(PerKeyClass type, ActorSite home, StateSet unstored) {
+  /** @param listeners null unless the class takes any */
+  InstanceLife(PerKeyClass type, ActorSite home, StateSet unstored, KeyListeners listeners) {
     this.type = type;
     this.home = home;
     this.unstored = new AtomicReference<>(unstored);
-    scope = new ProxyScope(type, home.name(), this::target, null);
+    scope = new ProxyScope(type, home.name(), this::target, null, listeners == null ? null : listeners.scopeOf(null));
     ContextInternal deployment = type.deployment.context();
     isOnLoop = deployment == null || deployment.isEventLoopContext();
     handlers = deployment == null ? null : new OwnHandlers(deployment.closeFuture(), type.recipe.type());
@@ -120,7 +122,7 @@ final class InstanceLife implements KeyScope {
   }
 
   private void make(StateSet stored) {
-    instance = newInstance();
+    instance = newInstance(scope);
     requireDeclaredEntries();
     DictValue changed = stored == null ? instance.begin() : restore(stored);
     DictValue hooked = instance.runHooks();
@@ -165,13 +167,20 @@ final class InstanceLife implements KeyScope {
     }
   }
 
-  private KeyedInstance newInstance() {
-    return new KeyedInstance(type.recipe.forKey(home.key()), type.layoutsOf(home.clock()), scope);
+  private KeyedInstance newInstance(ProxyScope its) {
+    return new KeyedInstance(type.recipe.forKey(home.key()), type.layoutsOf(home.clock()), its);
+  }
+
+  /** Returns null if the key has no state. */
+  static DictValue storedAt(ActorSite home) {
+    StateSet stored = home.data().state();
+    return stored == null ? null : stored.state();
   }
 
   /** Makes a further instance for a look at its state. It gets no call, and no hook runs. */
   <T> T withSpare(Function<KeyedInstance, T> look) {
-    KeyedInstance spare = newInstance();
+    KeyedInstance spare = newInstance(!type.recipe.removesListeners() ? scope
+        : new ProxyScope(type, home.name(), this::target, null, KeyListeners.scopeOfCopy(storedAt(home))));
     try {
       return look.apply(spare);
     } finally {

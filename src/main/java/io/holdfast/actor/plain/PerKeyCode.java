@@ -10,6 +10,7 @@ import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -21,6 +22,7 @@ import java.util.Optional;
 final class PerKeyCode implements ActorCode {
   final PerKeyClass type;
   final ActorSite home;
+  private final KeyListeners listeners; // null unless its class takes any
   private InstanceLife life;
   private boolean willStore;
   private boolean isClosed;
@@ -28,7 +30,18 @@ final class PerKeyCode implements ActorCode {
   PerKeyCode(PerKeyClass type, ActorSite home) {
     this.type = type;
     this.home = home;
-    life = new InstanceLife(type, home, null);
+    listeners = !type.recipe.removesListeners() ? null : new KeyListeners(new KeyOwner(this), type.deployment.model(),
+        () -> life.target(), () -> InstanceLife.storedAt(home));
+    life = new InstanceLife(type, home, null, listeners);
+  }
+
+  @Override
+  public KeyListeners listeners() {
+    return listeners;
+  }
+
+  boolean isInCall() {
+    return life.turn != null;
   }
 
   @Override
@@ -50,14 +63,25 @@ final class PerKeyCode implements ActorCode {
   }
 
   /** A call has ended. If its instance is not kept, the next call restores the stored state. */
-  void ended(boolean keepsInstance) {
+  void ended(boolean tookEffect, boolean keepsInstance) {
     InstanceLife own = life;
     own.turn = null;
+    if (listeners != null && (tookEffect || keepsInstance)) {
+      listeners.callEnds(tookEffect);
+    }
     if (!keepsInstance || type.isUndeployed()) {
       own.retire(false);
-      life = new InstanceLife(type, home, own.unstored.get());
+      beginLife(own.unstored.get());
     }
     storeSoon();
+  }
+
+  /** The present life has retired. */
+  private void beginLife(StateSet unstored) {
+    if (listeners != null && !isClosed) {
+      listeners.leaveInstance();
+    }
+    life = new InstanceLife(type, home, unstored, listeners);
   }
 
   private void storeSoon() {
@@ -104,12 +128,15 @@ final class PerKeyCode implements ActorCode {
   @Override
   public void forget() {
     life.retire(true);
-    life = new InstanceLife(type, home, null);
+    beginLife(null);
   }
 
   @Override
   public void close() {
     isClosed = true;
+    if (listeners != null) {
+      listeners.end(home.whyEnded());
+    }
     life.retire(true);
   }
 

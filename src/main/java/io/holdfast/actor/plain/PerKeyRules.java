@@ -15,7 +15,6 @@ import org.jetbrains.annotations.ApiStatus;
 /** What a class cannot do if its instances leave the heap between calls. */
 @ApiStatus.Internal
 public final class PerKeyRules {
-  static final String USE_TOPIC = "Publish its events to a topic instead (docs/durable-objects.md)";
   static final String USE_REMINDER = "Set a reminder with its Self instead (docs/keys.md)";
   static final String AWAIT_CHANGE = "Let the method return a Future that completes after the change, or let the "
       + "callback call the object";
@@ -23,6 +22,11 @@ public final class PerKeyRules {
       + "|java\\.util\\.(Timer|concurrent\\.Scheduled\\w*Executor\\w*)\\.schedule\\w*");
 
   private PerKeyRules() {
+  }
+
+  static String nameRemoval(Recipe recipe) {
+    return "Name the method that removes one, as in listenerRemoval(" + recipe.type().getSimpleName()
+        + ".class, \"removeListener\"); it may be private";
   }
 
   /**
@@ -38,10 +42,10 @@ public final class PerKeyRules {
     List<OperationModel> methods = model.operations().stream()
         .flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream()))
         .filter(each -> each.plain() != null).toList();
-    ListenerRemoval.firstTakingListener(model).ifPresent(each -> {
-      throw new IllegalArgumentException(recipe.type().getName() + "." + each.getName() + " takes a "
-          + "listener, which an object of perKey would lose when it is idle. " + USE_TOPIC + ", and name the other "
-          + "methods in perKey");
+    ListenerRemoval.firstTakingListener(model).filter(any -> !recipe.removesListeners()).ifPresent(each -> {
+      throw new IllegalArgumentException(recipe.type().getName() + "." + each.getName() + " takes a listener, which "
+          + "would stay in the state after its client has gone. " + nameRemoval(recipe) + ". If callers do not need "
+          + each.getName() + ", name the other methods in perKey");
     });
     Optional<String> timer = CalledMethods.of(recipe.type()).filter(TIMER.asMatchPredicate()).findFirst()
         .map(method -> "calls " + method.replaceFirst("^.*\\.(\\w+\\.\\w+)$", "$1"));

@@ -21,9 +21,9 @@ import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.PlainMethod;
-import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.object.instance.MethodRunner;
 import io.holdfast.object.loop.ObjectWorkers;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -38,6 +38,7 @@ final class PerKeyTurn implements CodeTurn {
   private final Activation activation;
   private final OperationModel operation;
   private final StateSet stored;
+  private final ProxyScope scope;
   private MethodRunner runner; // null unless it is awaited
   // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
   private StateSet changed;
@@ -53,10 +54,19 @@ final class PerKeyTurn implements CodeTurn {
     this.activation = activation;
     operation = activation.operation();
     stored = code.home.data().state();
+    KeyListeners listeners = code.listeners();
+    scope = listeners == null && !operation.plain().takesReferences() ? life.scope
+        : new ProxyScope(code.type, code.home.name(), life::target, activation.call(),
+            listeners == null ? null : listeners.scopeOf(activation.call()));
   }
 
   @Override
   public Future<?> run() {
+    if (stored == null && code.listeners() != null && life.target() == null
+        && code.listeners().skipsSweep(activation.call())) { // or it would bring a deleted key back
+      hasFinished = true;
+      return Future.succeededFuture(Value.none());
+    }
     Future<Value> result = life.isOnLoop ? callMethod() : null;
     if (result != null && result.isComplete()) {
       return result;
@@ -73,8 +83,7 @@ final class PerKeyTurn implements CodeTurn {
     } catch (Throwable unmade) {
       return Future.failedFuture(unmade);
     }
-    ReferenceScope scope = !operation.plain().takesReferences() ? life.scope
-        : new ProxyScope(code.type, code.home.name(), life::target, activation.call());
+    target = code.listeners() == null ? target : code.listeners().targetOf(activation.call(), target);
     Effects effects = activation.effects();
     if (!life.declaredEntries().isEmpty()) {
       effects.mayUse(new EntryEffects(code.home, activation.context(), code.type.version(), operation.reads()));
@@ -109,16 +118,16 @@ final class PerKeyTurn implements CodeTurn {
 
   /** Returns null unless the code on this thread may belong to this call. */
   EffectScope effectScope(boolean changes) {
-    EffectScope scope = open;
+    EffectScope effects = open;
     Origin current = Origin.current();
-    if (scope == null || current != null && current.object().equals(code.home.name())
+    if (effects == null || current != null && current.object().equals(code.home.name())
         && !current.isSameOperation(activation.origin())) {
       return null;
     } else if (changes && operation.reads()) {
       throw new IllegalStateException(activation.call() + " is declared as reading, so it cannot change, send or "
           + "schedule anything; remove it from reading");
     }
-    return scope;
+    return effects;
   }
 
   /** The result may be a part of the instance, so it is converted on its context, as the state is. */
@@ -145,7 +154,7 @@ final class PerKeyTurn implements CodeTurn {
 
   private Value valueOf(Object result) {
     try {
-      return result == PlainMethod.ITSELF ? life.scope.own() : operation.resultValue(result, life.scope);
+      return result == PlainMethod.ITSELF ? scope.own() : operation.resultValue(result, scope);
     } catch (ResultLimit.Oversized e) {
       throw e.afterUndoOf(operation.name());
     } catch (RuntimeException | StackOverflowError e) {
@@ -186,8 +195,9 @@ final class PerKeyTurn implements CodeTurn {
     } else if (tookEffect && !activation.onlyReads()) {
       life.unstored.set(null);
     }
-    code.ended(tookEffect ? !activation.effects().deletes()
-        : hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
+    boolean mayHaveRegistered = code.listeners() != null && operation.plain().takesReferences();
+    code.ended(tookEffect, tookEffect ? !activation.effects().deletes()
+        : hasFinished && operation.reads() && !isSpoilt && !mayHaveRegistered && life.refusalOfEnd() == null);
   }
 
   /** Only the method's own exception is an answer. A factory may succeed at the next attempt. */

@@ -79,6 +79,19 @@ final class ActorObject extends FactObject {
   }
 
   @Override
+  protected void prepare(Call call) {
+    Future<?> ready = home.listeners() == null ? null : home.listeners().references.prepare(call);
+    if (ready != null) {
+      throw holdUntil(ready);
+    }
+  }
+
+  @Override
+  protected boolean answersBesideTurns(Call call) {
+    return home.listeners() != null && home.listeners().answers(call);
+  }
+
+  @Override
   protected Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
     if (operation == StateEdit.operation(operation.name())) {
       throw IdempotencyKey.refusalOf(call);
@@ -183,9 +196,6 @@ final class ActorObject extends FactObject {
   }
 
   private HoldfastException finish(Mending mending) {
-    if (home.code() != null && !Set.of(StateCalls.HOLD, StateCalls.FREE_KEYS).contains(running().operation())) {
-      home.code().forget();
-    }
     try {
       if (mending.edit.succeeded() && !mending.edit.result().facts().isEmpty()) {
         boolean countsFacts = running().operation().equals(StateCalls.UNDO); // a trace would add some
@@ -195,6 +205,10 @@ final class ActorObject extends FactObject {
       return null;
     } catch (HoldfastException refused) {
       return refused;
+    } finally { // afterwards, because the new state decides which listeners continue
+      if (home.code() != null && !Set.of(StateCalls.HOLD, StateCalls.FREE_KEYS).contains(running().operation())) {
+        home.code().forget();
+      }
     }
   }
 
@@ -235,13 +249,17 @@ final class ActorObject extends FactObject {
 
   @Override
   protected OperationModel ofHost(Call call) {
-    return StateEdit.operation(call.operation());
+    OperationModel edit = StateEdit.operation(call.operation());
+    return edit != null || home.listeners() == null ? edit : home.listeners().operationOf(call);
   }
 
   @Override
   protected void describe(BiConsumer<String, Value> details) {
     details.accept("key", Value.of(home.key()));
     data().describe(wallMs(), home.outboxes()::runs, details);
+    if (home.listeners() != null) {
+      home.listeners().references.describe(details);
+    }
     if (awaited() != null) {
       details.accept("running", Value.of(awaited().label()));
       details.accept("running_ms", Value.of(awaited().ageMs()));

@@ -37,7 +37,9 @@ import io.holdfast.object.loop.Loop;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.monitor.StallWatch;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -101,6 +103,11 @@ public final class LoadedActor implements ActorSite {
     return code;
   }
 
+  /** Null unless its class takes listeners. */
+  KeyListeners listeners() {
+    return code == null ? null : code.listeners();
+  }
+
   ActorObject object() {
     return object;
   }
@@ -125,7 +132,8 @@ public final class LoadedActor implements ActorSite {
 
   /** Whether nobody would notice if it were unloaded. */
   boolean isIdle() {
-    return !isBusy() && !runtime.hasWaitingCallers() && runtime.lastKept().succeeded();
+    return !isBusy() && !runtime.hasWaitingCallers() && runtime.lastKept().succeeded()
+        && (listeners() == null || !listeners().areInUse());
   }
 
   /** The actor as a snapshot has it. */
@@ -250,6 +258,16 @@ public final class LoadedActor implements ActorSite {
   @Override
   public EntryStore entries() {
     return table.file.entries();
+  }
+
+  @Override
+  public HoldfastException whyEnded() {
+    return runtime.whyEnded();
+  }
+
+  @Override
+  public Future<Void> durable() {
+    return whyEnded() == null ? runtime.lastKept() : Future.failedFuture(whyEnded());
   }
 
   @Override
@@ -382,6 +400,12 @@ public final class LoadedActor implements ActorSite {
   @Override
   public CallMeter meter() {
     return meter;
+  }
+
+  @Override
+  public void lost(Loss loss) {
+    meter.lost(loss);
+    table.host.lost(loop.nowMs(), loss);
   }
 
   @Override

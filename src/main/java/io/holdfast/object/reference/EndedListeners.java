@@ -2,6 +2,7 @@ package io.holdfast.object.reference;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.reference.ReferenceNames;
+import io.vertx.core.Future;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -48,11 +49,20 @@ final class EndedListeners {
     }
   }
 
+  /** Whether a sweep is due or under way. */
+  boolean isPlanned() {
+    return isPlanned;
+  }
+
   private void callSweep() {
-    owner.services().call(owner.reference(), OPERATION, Arguments.none()).onComplete(done -> owner.host().run(() -> {
-      isPlanned = false;
-      plan(done.failed() ? RETRY_MS : waiting.size() < MOST_REMOVALS ? GATHER_MS : 1);
-    }));
+    if (isStopped) {
+      return;
+    }
+    Future.succeededFuture().compose(now -> owner.services().call(owner.reference(), OPERATION, Arguments.none()))
+        .onComplete(done -> owner.host().run(() -> {
+          isPlanned = false;
+          plan(done.failed() ? RETRY_MS : waiting.size() < MOST_REMOVALS ? GATHER_MS : 1);
+        }));
   }
 
   /** In a turn. */

@@ -54,10 +54,10 @@ public final class InstanceReferences {
   final ReferenceOwner owner;
   final Children children;
   final ListenerTable listeners;
+  final EndedListeners ended;
   private final TypeModel model;
   private volatile Supplier<Object> instance;
   private final ChildRule rule;
-  private final EndedListeners ended;
   private long nextCollectionMs = Long.MIN_VALUE;
 
   /** What becomes of a local object that is returned as a remote interface. */
@@ -239,7 +239,12 @@ public final class InstanceReferences {
     if (operation.plain().returnsReference() && !operation.plain().shape().mayBeItself()) {
       children.requireRoom(ClientId.of(call.caller().session()));
     }
-    return operation.method().getDeclaringClass() != ReferenceChores.class ? target : new ReferenceChores() {
+    return operation.method().getDeclaringClass() != ReferenceChores.class ? target : choresOf(target, id);
+  }
+
+  /** @param id of the child that is called; null for the instance */
+  ReferenceChores choresOf(Object target, String id) {
+    return new ReferenceChores() {
       @Override
       public void removeEndedListeners() {
         ended.sweep(target);

@@ -30,16 +30,25 @@ final class InstanceScope extends ReferenceScope {
     } else if (ReferenceNames.isListener(reference)) {
       return listener(reference, type);
     }
-    boolean listens = RemoteTypes.isListener(raw);
-    boolean getsItems = listens && PushedMailbox.isQueue(reference)
-        && !(RemoteTypes.returnsFutures(raw) && ListenerType.of(type).methods().contains("put"));
     if (call != null) {
       ProxyRights.requireRights(call, reference,
-          getsItems ? Stream.of("put") : ProxyRights.operationsOf(raw));
+          getsItems(reference, type) ? Stream.of("put") : ProxyRights.operationsOf(raw));
     }
     Object own = of.instanceOf(reference);
-    return raw.isInstance(own) ? own : getsItems || listens && !RemoteTypes.returnsFutures(raw)
-        ? listener(reference, type) : of.owner.services().proxy(reference, type);
+    return raw.isInstance(own) ? own
+        : listens(reference, type) ? listener(reference, type) : of.owner.services().proxy(reference, type);
+  }
+
+  /** Whether the reference becomes a listener, and not a proxy. */
+  static boolean listens(RefValue reference, JavaType type) {
+    return ReferenceNames.isListener(reference) || getsItems(reference, type)
+        || RemoteTypes.isListener(type.getRawClass()) && !RemoteTypes.returnsFutures(type.getRawClass());
+  }
+
+  private static boolean getsItems(RefValue reference, JavaType type) {
+    Class<?> raw = type.getRawClass();
+    return RemoteTypes.isListener(raw) && PushedMailbox.isQueue(reference)
+        && !(RemoteTypes.returnsFutures(raw) && ListenerType.of(type).methods().contains("put"));
   }
 
   private Object listener(RefValue reference, JavaType type) {

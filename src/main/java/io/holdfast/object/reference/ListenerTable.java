@@ -46,6 +46,7 @@ final class ListenerTable {
   long durableBelow;
   long sealedBelow; // these events get no more listeners, because they may leave or belong to an earlier call
   boolean continuesElsewhere;
+  boolean isOfKey;
   private final EventWriter writer;
   private final Consumer<RemoteListener> sweep;
   private final Map<String, Mailbox> mailboxes = new LinkedHashMap<>();
@@ -84,7 +85,7 @@ final class ListenerTable {
         listener.mailbox.endWith(session);
       }
     }
-    Mailbox.Registration known = listener.mailbox.registered.get(listener.id.value());
+    Mailbox.Registration known = registrationOf(listener);
     String method = ReferenceNames.methodOf(call.operation());
     boolean isRemoval = owner.listenerRemoval().isRemoval(target, method);
     listener.passedTo(target, isRemoval);
@@ -157,7 +158,9 @@ final class ListenerTable {
     Mailbox.Registration known = mailbox.registered.get(id);
     RemoteListener listener = known == null ? null : known.get();
     if (listener == null) {
-      requireRoom(mailbox);
+      if (known == null || !known.isOfEarlierInstance) {
+        requireRoom(mailbox);
+      }
       listener = new RemoteListener(mailbox, id, stored);
       count += mailbox.registered.put(id, new Mailbox.Registration(listener)) == null ? 1 : 0;
     }
@@ -165,6 +168,18 @@ final class ListenerTable {
       prune();
     }
     return listener;
+  }
+
+  synchronized Mailbox.Registration registrationOf(RemoteListener listener) {
+    return listener.mailbox.registered.get(listener.id.value());
+  }
+
+  /** Returns the listener that continues for this one in the next instance. */
+  synchronized RemoteListener replace(RemoteListener former) {
+    registrationOf(former).leaveInstance();
+    RemoteListener next = restored(former.stored);
+    registrationOf(next).kept = next;
+    return next;
   }
 
   private void requireRoom(Mailbox mailbox) {
@@ -274,6 +289,12 @@ final class ListenerTable {
     }
   }
 
+  /** The events so far are true, and leave when the turns so far are durable. */
+  synchronized void settle() {
+    callBegins();
+    eventsAreStored(nextNumber);
+  }
+
   synchronized void keepEvents(long below) {
     firstOfCall = below;
   }
@@ -369,7 +390,30 @@ final class ListenerTable {
     }
   }
 
-  private synchronized boolean remove(Mailbox mailbox) {
+  /**
+   * Ends a listener that no instance has any more. Its receiver first gets the events so far. {@link #settle} follows.
+   *
+   * @param tells whether the receiver gets a notice
+   */
+  synchronized void letGo(RemoteListener listener, boolean tells) {
+    Mailbox mailbox = listener.mailbox;
+    mailbox.registered.remove(listener.id.value()).leaveInstance();
+    count--;
+    mailbox.farewellBelow = ++nextNumber;
+    mailbox.owesNotice |= tells;
+    withNews.add(mailbox);
+  }
+
+  synchronized List<RemoteListener> listeners() {
+    return mailboxes.values().stream().flatMap(each -> each.registered.values().stream())
+        .map(Mailbox.Registration::get).filter(Objects::nonNull).toList();
+  }
+
+  synchronized boolean isInUse() {
+    return !mailboxes.isEmpty() && mailboxes.values().stream().anyMatch(Mailbox::isInUse);
+  }
+
+  synchronized boolean remove(Mailbox mailbox) {
     if (!mailboxes.remove(mailbox.key, mailbox)) {
       return false;
     }

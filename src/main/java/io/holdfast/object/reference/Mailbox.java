@@ -22,6 +22,8 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
   volatile boolean hasEnded;
   String session; // null unless it ends with one
   long bytes;
+  long farewellBelow; // the receiver learns of ended listeners when it has the events below this; 0 if there are none
+  boolean owesNotice; // for one of those
   Map<Long, Registration> registered = new LinkedHashMap<>();
   private ArrayDeque<PendingEvent> events = new ArrayDeque<>(0);
   private final Map<RemoteListener, Long> missed = new LinkedHashMap<>(); // with the number of the last dropped event
@@ -63,6 +65,19 @@ abstract sealed class Mailbox implements SessionLedger.Member permits PolledMail
 
   /** Another instance continues with it. On the object's context. */
   void restart() {
+  }
+
+  /** Whether the receiver would notice its end. */
+  boolean isInUse() {
+    return farewellBelow != 0 || registered.values().stream().anyMatch(each -> !each.refersTo(null));
+  }
+
+  /** Returns true, once, when the receiver has all events of the listeners that were let go. */
+  boolean takesFarewell() {
+    boolean isDue = farewellBelow != 0 && farewellBelow <= listeners.durableBelow && missed.isEmpty()
+        && (events.isEmpty() || events.getFirst().number() >= farewellBelow);
+    farewellBelow = isDue ? 0 : farewellBelow;
+    return isDue;
   }
 
   /** Returns false if the call has only added its listener to the latest event. */

@@ -20,6 +20,8 @@ final class PolledMailbox extends Mailbox {
   private static final long SECOND_LIST_MS = 500;
   /** It learns that earlier when the instance has let go of so many. */
   private static final int MANY_RELEASED = 1_000;
+  /** A client that still has listeners polls again within this time. */
+  private static final long NEXT_POLL_MS = 2_000;
   private static final int MOST_CALLS = 1 << 20;
 
   private int released; // since the client was told
@@ -31,6 +33,7 @@ final class PolledMailbox extends Mailbox {
   private long sentNext; // what confirms the last answer
   private int mostCalls = MOST_CALLS;
   private long listDueMs;
+  private long expectedUntilMs = Long.MIN_VALUE;
   private boolean hasReplacedStream;
   private boolean makesCopies;
   private Clock.Timer timer; // null unless one runs
@@ -59,6 +62,8 @@ final class PolledMailbox extends Mailbox {
       confirm(next);
       if (!itsStream.truth()) { // the client has given up its earlier listeners, perhaps for an unreadable event
         shrinkTo(0);
+        farewellBelow = 0;
+        owesNotice = false;
       }
     }
     poll = call;
@@ -88,7 +93,10 @@ final class PolledMailbox extends Mailbox {
     Value held = Value.none();
     synchronized (listeners) {
       batch = batch(mostCalls);
-      if (nowMs >= listDueMs || released >= MANY_RELEASED) {
+      if (takesFarewell()) {
+        sayFarewell(nowMs);
+      }
+      if (farewellBelow == 0 && (nowMs >= listDueMs || released >= MANY_RELEASED)) {
         super.prune();
         released = 0;
         listDueMs = nowMs + (hasReplacedStream ? SECOND_LIST_MS : WAIT_MS);
@@ -97,14 +105,35 @@ final class PolledMailbox extends Mailbox {
       }
     }
     if (!batch.isEmpty() || held != Value.none()) {
+      expectedUntilMs = nowMs + NEXT_POLL_MS;
       sentNext = batch.isEmpty() ? next : batch.get(batch.size() - 1).end();
       take().succeed(DictValue.of("stream", stream, "next", sentNext, "events", written(batch), "held", held));
-    } else if (timer == null) {
+    } else if (timer == null && nowMs < listDueMs) { // otherwise the list waits until a farewell is durable
       timer = owner.host().clock().after(listDueMs - nowMs, () -> {
         timer = null;
         deliver();
       });
     }
+  }
+
+  /** The client tells its program of the listeners that a list lacks, if that list begins a new stream. */
+  private void sayFarewell(long nowMs) {
+    if (owesNotice) {
+      formerStream = stream;
+      stream = Value.of(owner.services().newId());
+    }
+    owesNotice = false;
+    listDueMs = nowMs;
+    hasReplacedStream = true;
+    if (timer != null) {
+      timer.stop();
+      timer = null;
+    }
+  }
+
+  @Override
+  boolean isInUse() {
+    return poll != null || owner.host().clock().nowMs() < expectedUntilMs || super.isInUse();
   }
 
   /** An event that several listeners get in a row is written once, if the client makes a copy for each. */

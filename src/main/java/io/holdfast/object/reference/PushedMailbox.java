@@ -67,8 +67,14 @@ final class PushedMailbox extends Mailbox {
     List<PendingEvent> batch;
     synchronized (listeners) {
       batch = mayHaveMissed ? List.of(PendingEvent.gap(-1, null)) : batch(atOnce);
+      if (batch.isEmpty() && takesFarewell()) {
+        boolean ends = registered.isEmpty() && listeners.remove(this); // unless it was passed again
+        owesNotice &= ends;
+      }
     }
-    if (!batch.isEmpty()) {
+    if (hasEnded) {
+      ended(null);
+    } else if (!batch.isEmpty()) {
       isSending = true;
       (isQueue(receiver) ? put(batch) : call(batch.get(0)))
           .onComplete(done -> owner.host().run(() -> sent(batch, done.cause())));
@@ -158,7 +164,7 @@ final class PushedMailbox extends Mailbox {
 
   @Override
   void ended(HoldfastException why) {
-    if (isQueue(receiver) && !registered.isEmpty() && !listeners.continuesElsewhere) {
+    if (isQueue(receiver) && (owesNotice || !registered.isEmpty()) && !listeners.continuesElsewhere) {
       putItems(List.of(Value.tuple(END, Value.list())));
     }
   }

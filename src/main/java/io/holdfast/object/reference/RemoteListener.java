@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.reference.ListenerType;
 import io.holdfast.model.reference.ReferenceHandler;
 import io.holdfast.model.reference.ReferenceNames;
+import io.holdfast.model.reference.ReferenceScope;
 import io.holdfast.model.reference.RmiErrors;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.RefValue;
@@ -20,8 +21,9 @@ final class RemoteListener {
   /** What a state stores for a listener that has ended. */
   static final RefValue ENDED = new RefValue("", ReferenceNames.LISTENER, 0);
 
-  final Mailbox mailbox;
+  final Mailbox mailbox; // null if it is inactive
   final IntValue id;
+  final RefValue stored;
   /** Whether its client has given it up, though the session continues. */
   volatile boolean isAbandoned;
   /**
@@ -31,7 +33,6 @@ final class RemoteListener {
   volatile boolean isForgotten;
   /** Whether its instance has ended, while its mailbox serves the next one. */
   volatile boolean isReplaced;
-  private final RefValue stored;
   private final List<Stub> stubs = new ArrayList<>(1); // this and the rest: guarded by this
   /** How often the instance and each child have got it, and not as one to remove. */
   private Map<Object, Integer> holders = Map.of();
@@ -41,6 +42,18 @@ final class RemoteListener {
     this.mailbox = mailbox;
     this.id = IntValue.of(id);
     this.stored = stored;
+  }
+
+  /**
+   * Returns a listener that only fills its place in a state, and gets no events.
+   *
+   * @param known has one for each stored form, so that a listener is the same in all its places
+   */
+  static RemoteListener inactive(RefValue stored, Map<RefValue, RemoteListener> known) {
+    RemoteListener made = new RemoteListener(null, 0, stored);
+    made.isAbandoned = true;
+    made.restored();
+    return stored.equals(ENDED) ? made : known.computeIfAbsent(stored, first -> made);
   }
 
   /** Returns null for any other object. */
@@ -112,6 +125,11 @@ final class RemoteListener {
 
     @Override
     public RefValue knownReference() {
+      if (mailbox instanceof PolledMailbox && mailbox.listeners.isOfKey
+          && ReferenceScope.current() == ReferenceScope.NONE) {
+        throw new IllegalArgumentException("a client's listener can only be kept in a field of its key, and not in "
+            + "an entry, a reminder, a message or a task");
+      }
       return isForgotten ? ENDED : stored;
     }
 
@@ -132,11 +150,12 @@ final class RemoteListener {
           case "hashCode" -> stored.name().hashCode();
           default -> "listener " + stored.name();
         };
-      } else if (isForgotten && RmiErrors.areDeclaredBy(method)
+      } else if (isForgotten && mailbox != null && RmiErrors.areDeclaredBy(method)
           && !mailbox.listeners.owner.listenerRemoval().isDeclared()) { // as in RMI, so the class can forget it
         throw RmiErrors.of(new Unavailable("this listener has ended with its client; remove it"), method);
+      } else if (mailbox != null) {
+        mailbox.listeners.emit(listener(), event, arguments);
       }
-      mailbox.listeners.emit(listener(), event, arguments);
       return method.getReturnType() == void.class ? null : Future.succeededFuture();
     }
   }

@@ -16,6 +16,9 @@
  * <p><b>An ended listener is removed in a turn.</b> {@code EndedListeners} calls the methods that the deployment has
  * named. The host never edits a user's collection.
  *
+ * <p><b>The listeners of a key outlive its instances.</b> {@code KeyListeners} keeps one {@code InstanceReferences}
+ * while the key is loaded. A listener that the stored state lacks ends with its instance, after its last events.
+ *
  * <p>The user's code calls listeners on any thread. The monitor of {@code ListenerTable} guards all mailboxes, and
  * neither a conversion nor an answer runs under it.
  */

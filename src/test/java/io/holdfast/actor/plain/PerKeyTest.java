@@ -482,8 +482,8 @@ class PerKeyTest extends HostPerTest {
   }
 
   @Test
-  void theDeploymentRefusesListenersAndTimers() {
-    assertTrue(refusalOf(SharedVerticle.perKey("news", News.class, key -> new News())).contains("topic"));
+  void theDeploymentRefusesTimersAndListenersWithoutARemoval() {
+    assertTrue(refusalOf(SharedVerticle.perKey("news", News.class, key -> new News())).contains("listenerRemoval"));
     assertTrue(refusalOf(SharedVerticle.perKey("a", Ticking.class, key -> new Ticking())).contains("a reminder"));
     assertTrue(refusalOf(SharedVerticle.perKey("b", Scheduled.class, key -> new Scheduled())).contains("a reminder"));
     assertTrue(refusalOf(SharedVerticle.perKey("My/News", News.class, key -> new News(), "publish")).contains("name"));
