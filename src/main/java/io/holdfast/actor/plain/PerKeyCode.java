@@ -14,6 +14,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.object.instance.KeyedInstance;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
 final class PerKeyCode implements ActorCode {
   final PerKeyClass type;
   final ActorSite home;
+  private final KeyListeners listeners; // null unless its class takes any
   private InstanceLife life;
   private boolean willStore;
   private boolean isClosed;
@@ -37,7 +39,18 @@ final class PerKeyCode implements ActorCode {
   PerKeyCode(PerKeyClass type, ActorSite home) {
     this.type = type;
     this.home = home;
-    life = new InstanceLife(type, home, null);
+    listeners = !type.recipe.removesListeners() ? null : new KeyListeners(new KeyOwner(this), type.deployment.model(),
+        () -> life.target(), () -> InstanceLife.storedAt(home));
+    life = new InstanceLife(type, home, null, listeners);
+  }
+
+  @Override
+  public KeyListeners listeners() {
+    return listeners;
+  }
+
+  boolean isInCall() {
+    return life.turn != null;
   }
 
   @Override
@@ -59,15 +72,26 @@ final class PerKeyCode implements ActorCode {
   }
 
   /** A call has ended. If its instance is not kept, the next call restores the stored state. */
-  void ended(boolean keepsInstance) {
+  void ended(boolean tookEffect, boolean keepsInstance) {
     InstanceLife own = life;
     own.turn = null;
     type.fullKeys.measure(home);
+    if (listeners != null && (tookEffect || keepsInstance)) {
+      listeners.callEnds(tookEffect);
+    }
     if (!keepsInstance || type.isUndeployed()) {
       own.retire(false);
-      life = new InstanceLife(type, home, own.unstored.get());
+      beginLife(own.unstored.get());
     }
     storeSoon();
+  }
+
+  /** The present life has retired. */
+  private void beginLife(StateSet unstored) {
+    if (listeners != null && !isClosed) {
+      listeners.leaveInstance();
+    }
+    life = new InstanceLife(type, home, unstored, listeners);
   }
 
   private void storeSoon() {
@@ -137,12 +161,15 @@ final class PerKeyCode implements ActorCode {
   public void forget() {
     home.run(() -> type.fullKeys.measureEdited(home)); // when the edit is stored
     life.retire(true);
-    life = new InstanceLife(type, home, null);
+    beginLife(null);
   }
 
   @Override
   public void close() {
     isClosed = true;
+    if (listeners != null) {
+      listeners.end(home.whyEnded());
+    }
     life.retire(true);
   }
 

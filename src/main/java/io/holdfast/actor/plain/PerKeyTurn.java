@@ -12,6 +12,7 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
@@ -20,22 +21,25 @@ import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.PlainMethod;
-import io.holdfast.model.reference.ReferenceScope;
-import io.holdfast.object.loop.OperationContext;
+import io.holdfast.object.instance.MethodRunner;
+import io.holdfast.object.loop.ObjectWorkers;
+import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 
 /** One call of a plain class's method. It begins and ends on the actor's loop, and runs on the instance's context. */
 final class PerKeyTurn implements CodeTurn {
+  private static final Cancelled CUT_OFF = new Cancelled("the call has ended without its method");
+
   private final PerKeyCode code;
   private final InstanceLife life;
   private final Activation activation;
   private final OperationModel operation;
   private final StateSet stored;
-  private Promise<Value> outcome; // null unless it is awaited
+  private final ProxyScope scope;
+  private MethodRunner runner; // null unless it is awaited
   // Written on the instance's context. The loop reads them after the result, or else only hasFinished.
   private StateSet changed;
   private StateSet fresh; // for entries, which need a stored state; null if the key has one
@@ -43,9 +47,6 @@ final class PerKeyTurn implements CodeTurn {
   private boolean isSpoilt; // a read has thrown, and has changed the instance
   private volatile boolean hasFinished;
   private volatile EffectScope open; // null unless the user's code runs; that may go on in another thread
-  // guarded by this, so that no interrupt reaches the thread's next task
-  private Thread thread;
-  private boolean isOver;
 
   PerKeyTurn(PerKeyCode code, InstanceLife life, Activation activation) {
     this.code = code;
@@ -53,36 +54,26 @@ final class PerKeyTurn implements CodeTurn {
     this.activation = activation;
     operation = activation.operation();
     stored = code.home.data().state();
+    KeyListeners listeners = code.listeners();
+    scope = listeners == null && !operation.plain().takesReferences() ? life.scope
+        : new ProxyScope(code.type, code.home.name(), life::target, activation.call(),
+            listeners == null ? null : listeners.scopeOf(activation.call()));
   }
 
   @Override
   public Future<?> run() {
-    Future<Value> result = life.isOnLoop ? callMethod() : Future.future(done -> life.execute(() -> onWorker(done)));
-    if (result.isComplete()) {
+    if (stored == null && code.listeners() != null && life.target() == null
+        && code.listeners().skipsSweep(activation.call())) { // or it would bring a deleted key back
+      hasFinished = true;
+      return Future.succeededFuture(Value.none());
+    }
+    Future<Value> result = life.isOnLoop ? callMethod() : null;
+    if (result != null && result.isComplete()) {
       return result;
     }
-    outcome = Promise.promise();
-    result.onComplete(outcome::tryComplete, outcome::tryFail);
-    return outcome.future();
-  }
-
-  private void onWorker(Promise<Value> done) {
-    synchronized (this) {
-      if (isOver) {
-        return;
-      }
-      thread = Thread.currentThread();
-    }
-    Runnable leave = activation.context().enter();
-    Future<Value> result = callMethod();
-    leave.run();
-    synchronized (this) {
-      thread = null;
-      if (isOver) {
-        Thread.interrupted();
-      }
-    }
-    result.onComplete(done);
+    runner = new MethodRunner(activation.context());
+    return result != null ? runner.abortable(result)
+        : runner.runOn(task -> ObjectWorkers.run(life.context, task), this::callMethod).compose(runner::abortable);
   }
 
   private Future<Value> callMethod() {
@@ -92,8 +83,7 @@ final class PerKeyTurn implements CodeTurn {
     } catch (Throwable unmade) {
       return Future.failedFuture(unmade);
     }
-    ReferenceScope scope = !operation.plain().takesReferences() ? life.scope
-        : new ProxyScope(code.type, code.home.name(), life::target, activation.call());
+    target = code.listeners() == null ? target : code.listeners().targetOf(activation.call(), target);
     Effects effects = activation.effects();
     if (!life.declaredEntries().isEmpty()) {
       effects.mayUse(new EntryEffects(code.home, activation.context(), code.type.version(), operation.reads()));
@@ -128,16 +118,16 @@ final class PerKeyTurn implements CodeTurn {
 
   /** Returns null unless the code on this thread may belong to this call. */
   EffectScope effectScope(boolean changes) {
-    EffectScope scope = open;
+    EffectScope effects = open;
     Origin current = Origin.current();
-    if (scope == null || current != null && current.object().equals(code.home.name())
+    if (effects == null || current != null && current.object().equals(code.home.name())
         && !current.isSameOperation(activation.origin())) {
       return null;
     } else if (changes && operation.reads()) {
       throw new IllegalStateException(activation.call() + " is declared as reading, so it cannot change, send or "
           + "schedule anything; remove it from reading");
     }
-    return scope;
+    return effects;
   }
 
   /** The result may be a part of the instance, so it is converted on its context, as the state is. */
@@ -164,9 +154,7 @@ final class PerKeyTurn implements CodeTurn {
 
   private Value valueOf(Object result) {
     try {
-      return result == PlainMethod.ITSELF ? life.scope.own()
-          : result == null || result instanceof Number || result instanceof String ? operation.resultValue(result)
-          : life.scope.apply(() -> operation.resultValue(result));
+      return result == PlainMethod.ITSELF ? scope.own() : operation.resultValue(result, scope);
     } catch (ResultLimit.Oversized e) {
       throw e.afterUndoOf(operation.name());
     } catch (RuntimeException | StackOverflowError e) {
@@ -193,8 +181,8 @@ final class PerKeyTurn implements CodeTurn {
 
   /** Ends a call that is awaited. */
   void fail(HoldfastException why) {
-    if (outcome != null) {
-      outcome.tryFail(why);
+    if (runner != null) {
+      runner.abort(why, false); // the next call gets another instance
     }
   }
 
@@ -202,22 +190,14 @@ final class PerKeyTurn implements CodeTurn {
   public void end(boolean tookEffect) {
     open = null;
     if (!hasFinished) {
-      cutOff();
+      fail(CUT_OFF);
+      activation.context().cancelResult();
     } else if (tookEffect && !activation.onlyReads()) {
       life.unstored.set(null);
     }
-    code.ended(tookEffect ? !activation.effects().deletes()
-        : hasFinished && operation.reads() && !isSpoilt && life.refusalOfEnd() == null);
-  }
-
-  private void cutOff() {
-    synchronized (this) {
-      isOver = true;
-      if (thread != null && !OperationContext.isSuspended(thread)) {
-        thread.interrupt();
-      }
-    }
-    activation.context().cancelResult();
+    boolean mayHaveRegistered = code.listeners() != null && operation.plain().takesReferences();
+    code.ended(tookEffect, tookEffect ? !activation.effects().deletes()
+        : hasFinished && operation.reads() && !isSpoilt && !mayHaveRegistered && life.refusalOfEnd() == null);
   }
 
   /** Only the method's own exception is an answer. A factory may succeed at the next attempt. */
