@@ -63,6 +63,10 @@ public final class Entries<K, V> extends EntryRange<K, V> {
   @SuppressWarnings("unchecked") // it gets only values of the class that the form has
   public Entries<K, V> downgradeWith(BiFunction<Long, ? super V, ?> downgrade) {
     owner.requireConstructing("downgradeWith()");
+    if (owner instanceof Self) {
+      throw new IllegalStateException("downgradeWith() has no effect on the entries '" + name + "', because only an "
+          + "actor stores earlier versions; remove it");
+    }
     owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), form().upgrade(),
         (BiFunction<Long, Object, ?>) downgrade));
     return this;

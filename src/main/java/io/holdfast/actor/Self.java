@@ -89,12 +89,13 @@ public final class Self<T> extends EntryOwner {
   }
 
   /**
-   * Removes the key when this call has succeeded: its fields, whatever they hold by then, its entries and its
-   * reminders. Messages, requests and tasks still leave, but their continuations do not run. The next call gets a new
-   * instance from the factory.
+   * Removes the key when this call has succeeded: its fields, its entries and its reminders. Messages, requests and
+   * tasks still leave, but their continuations do not run. The next call gets a new instance from the factory, so a
+   * call that changes a field after this fails without effect.
    */
   public void delete() {
-    changing().effects.delete();
+    changing();
+    scope.delete();
   }
 
   /**

@@ -89,6 +89,21 @@ final class InstanceLife implements KeyScope {
     return scope;
   }
 
+  @Override
+  public void delete() {
+    running(true).effects.delete();
+    hasChanged(); // so that only later changes show
+  }
+
+  /** Whether the fields differ from when they were last read. Those that cannot be stored are not compared. */
+  boolean hasChanged() {
+    try {
+      return instance.changed() != null;
+    } catch (HoldfastException unstorable) {
+      return false;
+    }
+  }
+
   /** Entries answer on the actor's loop. */
   @Override
   public <T> Future<T> whereMethodsRun(Future<T> read) {

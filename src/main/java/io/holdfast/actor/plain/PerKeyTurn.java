@@ -21,6 +21,7 @@ import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.instance.MethodRunner;
 import io.holdfast.object.loop.ObjectWorkers;
 import io.holdfast.object.reference.KeyListeners;
@@ -144,6 +145,11 @@ final class PerKeyTurn implements CodeTurn {
           + "Otherwise a callback has changed them after its call. " + PerKeyRules.AWAIT_CHANGE);
     }
     Effects effects = activation.effects();
+    // The host may remove further listeners after the one whose removal has deleted the key.
+    if (effects.deletes() && !activation.call().operation().equals(ReferenceNames.SWEEP) && life.hasChanged()) {
+      throw new Failed("TypeError", activation.call() + " had no effect: it has changed a field after delete(), and "
+          + "that change would be lost. Call delete() last, or reset the fields in place of deleting the key");
+    }
     changed = operation.reads() || effects.deletes() ? null : life.changedByCall();
     if (changed == null && effects.entries() != null && effects.hasNoState() && !operation.reads()) {
       fresh = life.freshState();

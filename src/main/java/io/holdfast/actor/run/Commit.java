@@ -67,7 +67,8 @@ final class Commit {
       return;
     } else if (activation.onlyReads()) {
       throw activation.cause() == Cause.QUESTION ? Routes.refusalOfRead(call.data()) : new Failed("TypeError", call
-          + " is marked reads = true, but has changed or sent something, so it had no effect; remove the mark");
+          + (home.actorClass().isPerKey() ? " is declared as reading" : " is marked reads = true")
+          + ", but has changed or sent something, so it had no effect; remove the mark");
     }
     Value answer = receivable(activation.operation(), result);
     if (!facts.isEmpty()) {

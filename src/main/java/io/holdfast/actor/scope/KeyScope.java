@@ -14,6 +14,9 @@ public interface KeyScope {
    */
   EffectScope running(boolean changes);
 
+  /** Removes the key when the running call has succeeded. Throws as {@link #running} does. */
+  void delete();
+
   /** The same Future, whose callbacks run where the methods of the instance do. */
   <T> Future<T> whereMethodsRun(Future<T> read);
 }

@@ -141,8 +141,14 @@ class SelfTest extends HostPerTest {
     }
 
     public long end() {
+      notes.add("a change before the deletion does no harm");
       self.delete();
       return cents;
+    }
+
+    public void reopen(long amount) {
+      self.delete();
+      cents = amount;
     }
 
     public long cents() {
@@ -365,6 +371,14 @@ class SelfTest extends HostPerTest {
     assertThat(call("account/ann", "has", "note")).isEqualTo(Value.of(false));
     assertThat(call("account/ann", "cents")).isEqualTo(Value.of(0));
     assertThat(keys("account")).isEmpty();
+  }
+
+  @Test
+  void aChangeAfterTheDeletionIsRefusedInsteadOfLost() {
+    deployAccounts(ThreadingModel.EVENT_LOOP);
+    call("account/ann", "open", 5);
+    assertThat(failureOf(objects.call("account/ann", "reopen", 7))).hasMessageContaining("Call delete() last");
+    assertThat(call("account/ann", "cents")).isEqualTo(Value.of(5));
   }
 
   @Test
