@@ -18,7 +18,6 @@ import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;

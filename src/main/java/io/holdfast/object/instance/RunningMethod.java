@@ -11,7 +11,6 @@ import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.overview.Finding;
-import io.vertx.core.Future;
 
 /**
  * One call of a plain object's method, which an operator or a time limit can abort. The host then stops waiting for
