@@ -93,7 +93,7 @@ final class KeeperProcess implements AutoCloseable {
   }
 
   /**
-   * Is told {@code actors|senders|counters|fields|plain-accounts|actor-accounts DIRECTORY COUNT},
+   * Is told {@code actors|senders|counters|fields|plain-accounts|indexed-accounts|actor-accounts DIRECTORY COUNT},
    * {@code pekko DIRECTORY COUNT FSYNC}, or {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
@@ -106,8 +106,8 @@ final class KeeperProcess implements AutoCloseable {
     Keeper keeper = switch (arguments[0]) {
       case "actors", "senders", "keys", "counters", "fields" ->
           new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
-      case "plain-accounts", "actor-accounts" ->
-          new KeyKeeper(arguments[0].startsWith("plain"), directory, Integer.parseInt(arguments[2]));
+      case "plain-accounts", "indexed-accounts", "actor-accounts" ->
+          new KeyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       case "carts" -> new CartKeeper(directory);
       case "pekko-carts" -> new PekkoCartKeeper(directory);

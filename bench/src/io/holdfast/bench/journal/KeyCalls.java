@@ -18,21 +18,15 @@ public final class KeyCalls {
   private static final int WARM_UP_FACTOR = 2;
   private static final int LOADED = 7_000;
 
-  private enum Work {
-    PAYMENTS("payments", "", 0.7),
-    ORDERS("orders", ", a reminder and a message", 0.8),
-    WITH_NEW_PROXIES("orders-with-new-proxies", ", a reminder, a message and a new proxy", 0.8);
-
-    final String kind;
-    final String words;
-    final double target;
-
-    Work(String kind, String words, double target) {
-      this.kind = kind;
-      this.words = words;
-      this.target = target;
-    }
+  /** @param kind as {@link KeyKeeper#prepare} takes it */
+  private record Work(String kind, String words, int inFlight, double target) {
   }
+
+  private static final Work PAYMENTS = new Work("payments", "", IN_FLIGHT, 0.7);
+  private static final Work ORDERS = new Work("orders", ", a reminder and a message", IN_FLIGHT, 0.8);
+  private static final Work WITH_NEW_PROXIES =
+      new Work("orders-with-new-proxies", ", a reminder, a message and a new proxy", IN_FLIGHT, 0.8);
+  private static final Work PAGES = new Work("pages", ", an indexed page", 1, 0.67);
 
   private final int rounds;
   private final long millis;
@@ -48,17 +42,18 @@ public final class KeyCalls {
     KeyCalls calls = new KeyCalls(arguments);
     int keys = Integer.parseInt(arguments[2]);
     System.out.println("| work | against | Holdfast, a second | the other, a second | ratio | target |");
-    calls.compare("1g", LOADED, "actor-accounts", LOADED, "a hand-written actor", Work.values());
+    calls.compare("1g", "plain-accounts", LOADED, "actor-accounts", LOADED, "a hand-written actor", PAYMENTS, ORDERS,
+        WITH_NEW_PROXIES);
     if (keys > 0) {
-      calls.compare("256m", keys, "plain-accounts", keys / 10, String.format(Locale.ROOT, "%,d keys", keys / 10),
-          Work.PAYMENTS);
+      String fewer = String.format(Locale.ROOT, "%,d keys", keys / 10);
+      calls.compare("256m", "plain-accounts", keys, "plain-accounts", keys / 10, fewer, PAYMENTS);
+      calls.compare("256m", "indexed-accounts", keys, "indexed-accounts", keys / 10, fewer, PAGES);
     }
   }
 
-  private void compare(String heap, int keys, String otherKind, int otherKeys, String against, Work... works)
-      throws IOException {
-    try (KeeperProcess plain = start(heap, "plain-accounts", keys);
-        KeeperProcess other = start(heap, otherKind, otherKeys)) {
+  private void compare(String heap, String kind, int keys, String otherKind, int otherKeys, String against,
+      Work... works) throws IOException {
+    try (KeeperProcess plain = start(heap, kind, keys); KeeperProcess other = start(heap, otherKind, otherKeys)) {
       for (Work work : works) {
         measure(List.of(plain, other), work, keys, against);
       }
@@ -69,10 +64,10 @@ public final class KeyCalls {
     for (KeeperProcess each : both) {
       each.prepare(work.kind);
     }
-    ActorCalls.measure(both, IN_FLIGHT, WARM_UP_FACTOR * rounds, millis);
-    List<Figures> all = ActorCalls.measure(both, IN_FLIGHT, rounds, millis);
+    ActorCalls.measure(both, work.inFlight, WARM_UP_FACTOR * rounds, millis);
+    List<Figures> all = ActorCalls.measure(both, work.inFlight, rounds, millis);
     System.out.println(Ratios.row(String.format(Locale.ROOT, "perKey with %,d keys%s, %d in flight", keys, work.words,
-        IN_FLIGHT), against, all.get(0).rates, all.get(1).rates, work.target));
+        work.inFlight), against, all.get(0).rates, all.get(1).rates, work.target));
     System.out.printf(Locale.ROOT, "processor time for a call: %.1f us, and %.1f us%n", all.get(0).cpuMicros(),
         all.get(1).cpuMicros());
   }

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 /** A host with its Java client in one JVM: pays into accounts at random, which are plain objects or actors. */
 final class KeyKeeper implements Keeper {
   private static final int MADE_AT_ONCE = 256;
+  private static final int PAGE = 20;
   /** With more accounts, each call makes its proxy, because they would fill the heap. */
   private static final int MOST_PROXIES = 10_000;
 
@@ -29,10 +30,11 @@ final class KeyKeeper implements Keeper {
   private final Context context = vertx.getOrCreateContext();
   private final SplittableRandom random = new SplittableRandom(1);
   private final Host host;
+  private final SharedObjects objects;
   private final int count;
   private final IntFunction<AccountView> newProxy;
   private final IntFunction<AccountView> keptProxy;
-  private IntFunction<Future<Long>> work;
+  private IntFunction<Future<?>> work;
 
   /** How callers see both classes. */
   @SharedType("account")
@@ -110,13 +112,16 @@ final class KeyKeeper implements Keeper {
     return Integer.toString(Integer.parseInt(key) ^ 1);
   }
 
-  KeyKeeper(boolean isPlain, Path directory, int count) {
+  /** @param kind {@code plain-accounts}, {@code indexed-accounts} or {@code actor-accounts} */
+  KeyKeeper(String kind, Path directory, int count) {
+    boolean isPlain = !kind.equals("actor-accounts");
     this.count = count;
     host = Embedded.durable(vertx, new JournalOptions(directory));
-    Embedded.join(vertx.deployVerticle(isPlain
-        ? SharedVerticle.perKey("account", PlainAccount.class, (key, self) -> new PlainAccount(key, self))
-        : Actors.of(AccountActor.class)));
-    SharedObjects objects = Embedded.join(SharedObjects.connect(vertx));
+    SharedVerticle keys =
+        SharedVerticle.perKey("account", PlainAccount.class, (key, self) -> new PlainAccount(key, self));
+    Embedded.join(vertx.deployVerticle(!isPlain ? Actors.of(AccountActor.class)
+        : kind.equals("indexed-accounts") ? keys.index("owner") : keys));
+    objects = Embedded.join(SharedObjects.connect(vertx));
     newProxy = key -> isPlain ? objects.existing(AccountView.class, "account/" + key)
         : objects.actor(Account.class, Integer.toString(key));
     List<AccountView> made = count > MOST_PROXIES ? null : IntStream.range(0, count).mapToObj(newProxy).toList();
@@ -136,6 +141,8 @@ final class KeyKeeper implements Keeper {
     work = switch (kind) {
       case "orders" -> key -> keptProxy.apply(key).order(1);
       case "orders-with-new-proxies" -> key -> newProxy.apply(key).order(1);
+      case "pages" -> key -> objects.states("account/", AccountState.class).where("owner", ">=", Integer.toString(key))
+          .orderBy("owner").page(PAGE);
       default -> key -> keptProxy.apply(key).pay(1);
     };
   }
