@@ -37,7 +37,7 @@ final class PerKeyTurn implements CodeTurn {
   private final PerKeyCode code;
   private final InstanceLife life;
   private final Activation activation;
-  private final OperationModel operation;
+  private final OperationModel operation; // null for a refusal
   private final StateSet stored;
   private final ProxyScope scope;
   private MethodRunner runner; // null unless it is awaited
@@ -56,7 +56,7 @@ final class PerKeyTurn implements CodeTurn {
     operation = activation.operation();
     stored = code.home.data().state();
     KeyListeners listeners = code.listeners();
-    scope = listeners == null && !operation.plain().takesReferences() ? life.scope
+    scope = operation == null || listeners == null && !operation.plain().takesReferences() ? life.scope
         : new ProxyScope(code.type, code.home.name(), life::target, activation.call(),
             listeners == null ? null : listeners.scopeOf(activation.call()));
   }
@@ -195,7 +195,10 @@ final class PerKeyTurn implements CodeTurn {
   @Override
   public void end(boolean tookEffect) {
     open = null;
-    if (!hasFinished) {
+    if (operation == null) { // the host has kept a refusal, and no code has run
+      life.turn = null;
+      return;
+    } else if (!hasFinished) {
       fail(CUT_OFF);
       activation.context().cancelResult();
     } else if (tookEffect && !activation.onlyReads()) {
