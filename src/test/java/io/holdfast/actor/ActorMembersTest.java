@@ -25,7 +25,10 @@ class ActorMembersTest {
             "entries", "initial", "key", "now", "refused", "reminder", "request", "send", "setState", "state",
             "upgrade", "vertx");
     assertThat(Actor.class.getDeclaredClasses()).noneMatch(type -> isInherited(type.getModifiers()));
-    assertThat(Actor.class.getSuperclass()).isEqualTo(Object.class);
+    assertThat(Actor.class.getSuperclass()).isEqualTo(EntryOwner.class);
+    assertThat(EntryOwner.class.getSuperclass()).isEqualTo(Object.class);
+    assertThat(Stream.<Member>concat(Stream.of(EntryOwner.class.getDeclaredFields()),
+        Stream.of(EntryOwner.class.getDeclaredMethods()))).noneMatch(member -> isInherited(member.getModifiers()));
     assertThat(Actor.class.getInterfaces()).containsExactly(Cloneable.class);
   }
 

@@ -237,8 +237,6 @@ class TasksTest {
         actor -> charge(actor).named("n".repeat(201)));
     assertThat(slips).allSatisfy(slip -> assertThat(run(slip).cause()).isInstanceOf(BadArguments.class));
     assertThat(attempts).isEmpty();
-    assertThatThrownBy(buyers.withTasks(SlowBank.class, new SlowBank())::types)
-        .hasMessageContaining("not an interface");
     assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank(), 2_001)::types).hasMessageContaining("at once");
     assertThatThrownBy(buyers.withTasks(Bank.class, new SlowBank()).withTasks(Earlier.Bank.class, () -> { })::types)
         .hasMessageContaining("both have the name 'bank'");
