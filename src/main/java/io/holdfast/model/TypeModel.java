@@ -158,7 +158,11 @@ public final class TypeModel {
 
   /** As {@link #of}, for a client's proxy. Its view of a plain class may have overloads and fluent methods. */
   public static TypeModel ofProxy(Class<?> declaration, ReferenceScope client, Type... valueTypes) {
-    return !declaration.isAnnotationPresent(SharedType.class) ? ofFutures(declaration, true, client, valueTypes)
+    // No declared type takes a listener, so a marked interface with one is the view of a key.
+    boolean isView = !declaration.isAnnotationPresent(SharedType.class) || !isBuiltIn(declaration)
+        && methodsOf(declaration).stream().flatMap(each -> Arrays.stream(each.getParameterTypes()))
+            .anyMatch(RemoteTypes::isListener);
+    return isView ? ofFutures(declaration, true, client, valueTypes)
         : ofFutures(declaration, false, isBuiltIn(declaration) ? client : ReferenceScope.NONE, valueTypes)
             .withoutOverloads();
   }

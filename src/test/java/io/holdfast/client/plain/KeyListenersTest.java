@@ -20,6 +20,8 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.SharedType;
+import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -80,6 +82,13 @@ class KeyListenersTest {
     Future<Void> timeOutIn(long ms);
 
     Future<Integer> players();
+  }
+
+  @SharedType("room")
+  public interface MarkedView {
+    Future<Void> join(Consumer<String> player);
+
+    Future<Void> sendFailure();
   }
 
   /** What the test shares with all rooms. */
@@ -172,6 +181,11 @@ class KeyListenersTest {
       throw new IllegalStateException("nothing to see");
     }
 
+    public void sendFailure() {
+      self.send(Room.class, "other", Room::sayAndFail, "never");
+      self.send(Room.class, "other", Room::timeOutIn, 3_600_000L);
+    }
+
     public void timeOutIn(long ms) {
       self.remind("timeout", Duration.ofMillis(ms), Room::timeOut);
     }
@@ -247,6 +261,21 @@ class KeyListenersTest {
   private void revert(String name, long number, StoredState to) {
     await(client.host().revertActor(name, number,
         Optional.of(new PastValue(to.version(), to.state().orElseThrow(), Optional.empty())), List.of()));
+  }
+
+  @Test
+  void aMarkedViewPassesAListenerThatOutlastsAFailedMessage() {
+    start(ThreadingModel.EVENT_LOOP);
+    MarkedView marked = client.actor(MarkedView.class, "1");
+    await(marked.join(player));
+    await(marked.sendFailure());
+    until("the message is kept as failed, and holds up no other", () ->
+        await(client.describe("room/other")).get("reminders").truth()
+            && await(client.host().failedMessages("", "", 10)).messages().stream().map(FailedMessage::waits).toList()
+                .equals(List.of(false)));
+
+    await(room.say("one"));
+    heard.expect("one");
   }
 
   @ParameterizedTest
