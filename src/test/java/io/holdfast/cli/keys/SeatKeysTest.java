@@ -4,25 +4,32 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.BlockingEntries;
 import io.holdfast.actor.Self;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.testing.DurableKit;
 import io.holdfast.types.SharedTopic;
+import io.holdfast.value.Value;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The seat of {@code docs/keys.md}. */
+/** The examples of {@code docs/keys.md}. */
 class SeatKeysTest extends HostPerTest {
   public static class Seat {
     private final Self<Seat> self;
@@ -66,16 +73,89 @@ class SeatKeysTest extends HostPerTest {
     }
   }
 
+  public static class Account {
+    private final Self<Account> self;
+    private final boolean isClosed;
+    private long cents;
+
+    Account(Self<Account> self) {
+      this.self = self;
+      isClosed = self.key().equals("bob");
+    }
+
+    public void open(long amount) {
+      cents = amount;
+    }
+
+    public long cents() {
+      return cents;
+    }
+
+    public void transfer(String to, long amount) {
+      cents -= amount;
+      self.request(Account.class, to, Account::credit, amount).orElse(Account::refund, amount);
+    }
+
+    private void credit(long amount) {
+      if (isClosed) {
+        throw new IllegalStateException("the account is closed");
+      }
+      cents += amount;
+    }
+
+    private void refund(HoldfastException why, long amount) {
+      cents += amount;
+    }
+  }
+
+  public static class Room {
+    private final BlockingEntries<Long, String> posts;
+
+    Room(Self<Room> self) {
+      posts = self.blockingEntries("posts", Long.class, String.class);
+    }
+
+    public void post(String text) {
+      posts.put(posts.size(), text);
+    }
+
+    public List<String> latest() {
+      return posts.descending(20).stream().map(Map.Entry::getValue).toList();
+    }
+  }
+
   private final Mailer mailer = new Mailer();
 
   private static String unindented(String file) throws IOException {
     return Files.readString(Path.of(file)).replaceAll("(?m)^ +", "").replace("public static class", "public class");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"public class Seat {", "public void transfer(", "public class Room {",
+      "\nDurableKit.ofKeys("})
+  void thePageShowsTheCodeThatIsTestedHere(String start) throws IOException {
+    String page = unindented("docs/keys.md");
+    assertThat(unindented("src/test/java/io/holdfast/cli/keys/SeatKeysTest.java"))
+        .contains(page.substring(page.indexOf(start)).split("```")[0]);
+  }
+
   @Test
-  void thePageShowsTheCodeThatIsTestedHere() throws IOException {
-    String shown = "public class Seat {" + unindented("docs/keys.md").split("public class Seat \\{")[1];
-    assertThat(unindented("src/test/java/io/holdfast/cli/keys/SeatKeysTest.java")).contains(shown.split("```")[0]);
+  void aTransferLosesNoMoney() {
+    DurableKit.ofKeys(vertx -> SharedVerticle.perKey("account", Account.class, (key, self) -> new Account(self)))
+        .call("account", "ann", "open", 100)
+        .invariant("no money is lost", keys -> keys.of("account").stream()
+            .mapToLong(key -> keys.read(Long.class, "account", key, "cents")).sum() == 100)
+        .randomCalls(200, 1, List.of("ann", "bob"), Duration.ZERO, "account.transfer")
+        .verify();
+  }
+
+  @Test
+  void aRoomShowsItsLatestPostsFirst() {
+    await(vertx.deployVerticle(SharedVerticle.perKey("room", Room.class, (key, self) -> new Room(self)),
+        new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
+    await(objects.call("room/a", "post", "one"));
+    await(objects.call("room/a", "post", "two"));
+    assertThat(await(objects.call("room/a", "latest"))).isEqualTo(Value.from(List.of("two", "one")));
   }
 
   private SharedTopic<String> deploy() {
