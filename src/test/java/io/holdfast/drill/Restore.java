@@ -41,6 +41,7 @@ final class Restore implements Act {
       WorkDirectory.deleteAll(host.data());
       Files.move(drill.operator.directory.resolve(into + "/host-" + ++number), host.data());
     }
+    drill.hosts.removeNumberOfPartitions();
     drill.start(copy.version());
     drill.checks.retainAll(copy.checks());
     reconcile(drill, copy);

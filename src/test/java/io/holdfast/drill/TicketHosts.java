@@ -87,6 +87,15 @@ final class TicketHosts {
         file("tickets.jar").toString(), "-C", file("tickets-" + next).toString(), ".")).isZero();
   }
 
+  /** A restored cluster may have another number of partitions, and a setting that contradicts it fails the start. */
+  void removeNumberOfPartitions() throws IOException {
+    for (TestHost host : all()) {
+      JsonObject config = new JsonObject(Files.readString(file(host + ".json")));
+      config.getJsonObject("cluster").remove("partitions");
+      Files.writeString(file(host + ".json"), config.encode());
+    }
+  }
+
   int version() {
     return version;
   }
