@@ -39,6 +39,8 @@ final class ClassesWorkload extends Workload {
   private final Goal edited = new Goal("a state is logged as an edit");
   private final Goal overSnapshot = new Goal("an instance that was made after a snapshot edits its state");
   private final Goal otherVersion = new Goal("the earlier class edits a state of the later one");
+  /** The first call of a type reads its class files, so a seed would not replay with one that runs share. */
+  private final ObjectType tallies = ObjectType.ofPlainClass("tally", Tally.class, Set.of());
   private final Map<String, KeptState> states = Map.of(REGISTERED, new KeptState(), DURABLE, new KeptState());
   private final Map<Long, String> names = new HashMap<>(); // by incarnation
   private final Map<String, List<String>> stored = new HashMap<>(Map.of(REGISTERED, List.of(), DURABLE, List.of()));
@@ -129,7 +131,7 @@ final class ClassesWorkload extends Workload {
     if (at.log == null) {
       return;
     }
-    later(at, () -> at.host().register(Tally.TYPE).create("tally", REGISTERED, DictValue.of()));
+    later(at, () -> at.host().register(tallies).create("tally", REGISTERED, DictValue.of()));
     Supplier<Diary> version = world.random.nextBoolean() ? Diary::new : CountedDiary::new;
     later(at, () -> at.host().vertx().deployVerticle(SharedVerticle.durable(DURABLE, Diary.class, () -> {
       hasMadeAfterSnapshot = logOf(DURABLE).snapshot.entries() > 0;

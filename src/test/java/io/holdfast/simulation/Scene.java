@@ -46,8 +46,9 @@ final class Scene {
     world = cluster.world;
     books = new Books(world, cluster.promises);
     cluster.onWrite = (log, record) -> {
-      if (record instanceof TurnRecord turn && turn.stamp() == null && turn.facts().stream().anyMatch(fact ->
-          fact instanceof ActorFact.MessageSent || fact instanceof ActorFact.MessageFailed)) {
+      if (record instanceof TurnRecord turn && turn.stamp() == null && Customer.NAMES.contains(turn.object())
+          && turn.facts().stream().anyMatch(fact ->
+              fact instanceof ActorFact.MessageSent || fact instanceof ActorFact.MessageFailed)) {
         ambushes.forEach(ambush -> ambush.tryComplete(turn.object()));
         ambushes.clear();
       }
