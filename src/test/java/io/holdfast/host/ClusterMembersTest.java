@@ -77,7 +77,14 @@ class ClusterMembersTest {
   @Test
   void aHostThatIsRefusedForAMomentJoinsLater() {
     var cluster = Cluster.memberOf(STARTED.get(0)).orElseThrow().getCluster();
-    cluster.changeClusterState(ClusterState.FROZEN);
+    until("the cluster is frozen", () -> {
+      try {
+        cluster.changeClusterState(ClusterState.FROZEN);
+        return true;
+      } catch (IllegalStateException memberOfEarlierTestLeaves) {
+        return false;
+      }
+    });
     STARTED.get(0).setTimer(3_000, over -> cluster.changeClusterState(ClusterState.ACTIVE));
     Vertx late = join(options("the secret of them all"));
     assertThat(members(late).nodes()).hasSizeGreaterThan(1);
