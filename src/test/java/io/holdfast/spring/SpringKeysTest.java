@@ -1,18 +1,23 @@
 package io.holdfast.spring;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Self;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Closing;
+import io.holdfast.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -57,6 +62,50 @@ class SpringKeysTest {
               .isEqualTo(Map.of("greetings", run));
         }
       }
+    }
+  }
+
+  public static class Postman {
+    public String deliver(String letter) {
+      return "delivered " + letter;
+    }
+  }
+
+  public static class Sender {
+    private final Self<Sender> self;
+    private String receipt = "";
+
+    Sender(Self<Sender> self) {
+      this.self = self;
+    }
+
+    public void send(String letter) {
+      self.task(Postman.class, Postman::deliver, letter).then(Sender::keep);
+    }
+
+    void keep(String given) {
+      receipt = given;
+    }
+
+    public String receipt() {
+      return receipt;
+    }
+  }
+
+  @Test
+  void aBeanRunsTasksWithItsAdvice() {
+    ProxyFactory advised = new ProxyFactory(new Postman());
+    advised.addAdvice((MethodInterceptor) call ->
+        call.getMethod().getName().equals("deliver") ? call.proceed() + ", as advised" : call.proceed());
+    try (AnnotationConfigApplicationContext context = applications.start(beans -> {
+      beans.registerBean(Postman.class, () -> (Postman) advised.getProxy());
+      beans.registerBean(SharedVerticle.class, () -> SharedVerticle.perKey("sender", Sender.class,
+          (key, self) -> new Sender(self)).withTasks(Postman.class, beans.getBean(Postman.class)));
+    }, "holdfast.enabled=true", "holdfast.data=" + data)) {
+      SharedObjects objects = context.getBean(SharedObjects.class);
+      await(objects.call("sender/ann", "send", "a card"));
+      until("the receipt has come", () -> await(objects.call("sender/ann", "receipt")).truth());
+      assertThat(await(objects.call("sender/ann", "receipt"))).isEqualTo(Value.of("delivered a card, as advised"));
     }
   }
 
