@@ -161,7 +161,7 @@ public final class PlantedBugsTest {
     HIDES_THE_GAP_OF_A_FAILOVER(REFERENCES, "object.reference.ListenerTable",
         "if («isNew») {\n      add(", "!isNew", "heard"),
     KEEPS_THE_INSTANCE_OF_A_KEY_THAT_HAS_THROWN(PER_KEY, "actor.plain.PerKeyCode",
-        "«!keepsInstance» ||", "false", ""),
+        "«!keepsInstance» ||", "false", "one call has turned"),
     KEEPS_A_KEY_THAT_HAS_DELETED_ITSELF(HANDLES, "actor.code.Effects",
         "facts.add(new Deleted());", "", "has deleted itself"),
     LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
@@ -203,8 +203,8 @@ public final class PlantedBugsTest {
 
     /** Leaves out the seeds that do not draw its workload. */
     long[] seeds() {
-      return LongStream.rangeClosed(1, workload == null || RARE.contains(this)
-          ? MOST_SEEDS : SimulationTest.USUAL_SEEDS)
+      return (workload == null || RARE.contains(this) ? LongStream.rangeClosed(1, MOST_SEEDS) : LongStream.concat(
+          LongStream.rangeClosed(1, SimulationTest.USUAL_SEEDS), LongStream.of(SimulationTest.FURTHER_SEED)))
           .filter(seed -> workload == null || Mix.of(seed).workloads().contains(workload)).toArray();
     }
 
