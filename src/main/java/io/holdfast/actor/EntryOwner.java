@@ -28,7 +28,11 @@ abstract class EntryOwner {
   /** Throws {@code IllegalStateException} once the factory has returned. */
   abstract void requireConstructing(String method);
 
-  /** Those of the running operation. @param changes whether it is about to change an entry */
+  /**
+   * Those of the running operation.
+   *
+   * @param changes whether it is about to change an entry
+   */
   abstract EntryEffects entryEffects(boolean changes);
 
   /** Returns an upgrade that takes the stored version, and gives the user's function the one that its class had. */

@@ -269,7 +269,11 @@ public final class ActorClasses implements OnDemandTypes, Shareable {
     return byType.get(type);
   }
 
-  /** The deployment of {@code perKey} that has this class; null for none. @throws BadArguments if several have it */
+  /**
+   * The deployment of {@code perKey} that has this class; null for none.
+   *
+   * @throws BadArguments if several have it
+   */
   public ActorClass perKeyOf(Class<?> plain) {
     ActorClass found = null;
     for (ActorClass each : byType.values()) {

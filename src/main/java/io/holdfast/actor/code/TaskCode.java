@@ -39,7 +39,11 @@ public abstract class TaskCode {
     this.atOnce = atOnce;
   }
 
-  /** Returns the tasks of one deployment. @throws IllegalArgumentException if two have the same name */
+  /**
+   * Returns the tasks of one deployment.
+   *
+   * @throws IllegalArgumentException if two have the same name
+   */
   public static List<TaskCode> requireDistinct(List<TaskCode> all) {
     Map<String, TaskCode> byName = new HashMap<>();
     for (TaskCode each : all) {
