@@ -1770,8 +1770,9 @@ export interface Host {
       user: string; name: string; text: string }; number: number; difference: string[]; before: { version: number;
       value: any; sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null
       } | null; entries: ({ name: string; key: any; before: { version: number; value: any; sorted?: number[][] | null }
-      | null; after: { version: number; value: any; sorted?: number[][] | null } | null })[]; continued: boolean })[];
-      begins_ms: number | null; gaps: ({ from_ms: number; to_ms: number })[]; latest_ms: number; next: string | null }>;
+      | null; after: { version: number; value: any; sorted?: number[][] | null } | null })[]; continued: boolean;
+      transaction: { id: string; objects: number; partners: string[]; operations: string[] } | null })[]; begins_ms:
+      number | null; gaps: ({ from_ms: number; to_ms: number })[]; latest_ms: number; next: string | null }>;
 
   /**
    * Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
@@ -1812,14 +1813,14 @@ export interface Host {
       before: { version: number; value: any; sorted?: number[][] | null } | null; after: { version: number; value: any;
       sorted?: number[][] | null } | null; entries: ({ name: string; key: any; before: { version: number; value: any;
       sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null } | null
-      })[]; continued: boolean }; changes_data: boolean; index: number; from: number; to: number; reminders: ({ name:
-      string; before: { at_ms: number; every_ms: number; op: string; args: any } | null; after: { at_ms: number;
-      every_ms: number; op: string; args: any } | null })[]; events: ({ part: 'state' | 'entries' | 'reminders' |
-      'messages' | 'tasks' | 'failed_messages' | 'answers'; kind: 'sent' | 'continued' | 'dropped'; id: number; subject:
-      string; outcome: { object: string; op: string; args: any } | null })[]; keys: ({ id: string; status: 'done' |
-      'failed' | 'undone' | 'free'; is_own: boolean; until_ms: number })[] })[]; begins_ms: number | null; gaps: ({
-      from_ms: number; to_ms: number })[]; latest_ms: number; first_index: number; last_index: number; next: string |
-      null }>;
+      })[]; continued: boolean; transaction: { id: string; objects: number; partners: string[]; operations: string[] } |
+      null }; changes_data: boolean; index: number; from: number; to: number; reminders: ({ name: string; before: {
+      at_ms: number; every_ms: number; op: string; args: any } | null; after: { at_ms: number; every_ms: number; op:
+      string; args: any } | null })[]; events: ({ part: 'state' | 'entries' | 'reminders' | 'messages' | 'tasks' |
+      'failed_messages' | 'answers'; kind: 'sent' | 'continued' | 'dropped'; id: number; subject: string; outcome: {
+      object: string; op: string; args: any } | null })[]; keys: ({ id: string; status: 'done' | 'failed' | 'undone' |
+      'free'; is_own: boolean; until_ms: number })[] })[]; begins_ms: number | null; gaps: ({ from_ms: number; to_ms:
+      number })[]; latest_ms: number; first_index: number; last_index: number; next: string | null }>;
 
   /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.
@@ -2179,6 +2180,9 @@ export interface Host {
       unknown[] })[]; reminders: readonly ({ name: string; before: { at_ms: Integer; every_ms: Integer; op: string;
       args: unknown } | null; after: { at_ms: Integer; every_ms: Integer; op: string; args: unknown } | null })[]; keys:
       object; outcomes: readonly ({ object: string; op: string; args: unknown })[] }): Promise<number>;
+
+  /** As undo_actor for several actors of one partition, by their names, in one transaction. */
+  undoActors(undos: object): Promise<void>;
 }
 
 /**

@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param before the state; empty if there was none, or if no values were asked for. So is {@code after}
  * @param entries those that differ; none if no values were asked for
  * @param continued whether this only adds entries to the change before it, which did not fit into its page
+ * @param transaction empty if no other object has changed together with the actor
  */
 public record ActorChange(String actor, long timeMs, String operation, ChangeCaller by, long number,
     List<String> difference, Optional<PastValue> before, Optional<PastValue> after, List<EntryChange> entries,
-    boolean continued) {
+    boolean continued, Optional<ChangeTransaction> transaction) {
 }

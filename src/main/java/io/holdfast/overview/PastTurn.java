@@ -4,6 +4,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -65,9 +66,18 @@ public record PastTurn(ActorChange change, boolean changesData, long index, long
     ActorChange own = first.change;
     return pieces.size() == 1 ? first : new PastTurn(new ActorChange(own.actor(), own.timeMs(), own.operation(),
         own.by(), own.number(), own.difference(), own.before(), own.after(),
-        pieces.stream().flatMap(piece -> piece.change.entries().stream()).toList(), false), first.changesData,
-        first.index, first.from, first.to, pieces.stream().flatMap(piece -> piece.reminders.stream()).toList(),
-        first.events, first.keys);
+        pieces.stream().flatMap(piece -> piece.change.entries().stream()).toList(), false, own.transaction()),
+        first.changesData, first.index, first.from, first.to,
+        pieces.stream().flatMap(piece -> piece.reminders.stream()).toList(), first.events, first.keys);
+  }
+
+  /** The same without the names of some partners. */
+  public PastTurn withPartners(Predicate<String> stays) {
+    return change.transaction().isEmpty() ? this : new PastTurn(new ActorChange(change.actor(), change.timeMs(),
+        change.operation(), change.by(), change.number(), change.difference(), change.before(), change.after(),
+        change.entries(), change.continued(), change.transaction().map(all -> new ChangeTransaction(all.id(),
+            all.objects(), all.partners().stream().filter(stays).toList(), all.operations()))),
+        changesData, index, from, to, reminders, events, keys);
   }
 
   /** For a change of which no more is known. */

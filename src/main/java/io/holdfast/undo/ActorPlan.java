@@ -9,6 +9,7 @@ import io.holdfast.overview.PastValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,10 @@ public final class ActorPlan {
   int repairs;
   /** Whether the host has refused its position, although the log has no further turn of it. */
   boolean hasUnknownTurns;
+  /** Its changes in transactions, of which it takes back some or all. */
+  final List<RevertGroup.Share> shares = new ArrayList<>();
+  /** The ids of the transactions in which an earlier revert has undone its change. */
+  final Set<String> repairedShares = new HashSet<>();
 
   private final RevertChoice choice;
   private final RunningForms forms;
@@ -110,6 +115,10 @@ public final class ActorPlan {
     if (turn.changesData()) {
       followDeletion(fate);
     }
+    if (!parts.isEmpty() && (choice.isWhole() || fate.undoesSome)) {
+      turn.change().transaction().ifPresent(its ->
+          shares.add(new RevertGroup.Share(this, its, turn.change().timeMs(), fate.isUndone())));
+    }
     boolean isRepair = fate.isRevert() && hasFault
         && parts.values().stream().noneMatch(PartUndo::differsAfterRevert);
     repairs += isRepair ? 1 : 0;
@@ -137,7 +146,8 @@ public final class ActorPlan {
   private void beginAnew() {
     formerLife = null;
     hasUndone = false;
-    Stream.of(parts.values(), undone, lost, shortfalls).forEach(Collection::clear);
+    shares.stream().filter(RevertGroup.Share::isWhole).forEach(share -> repairedShares.add(share.transaction().id()));
+    Stream.of(parts.values(), undone, lost, shortfalls, shares).forEach(Collection::clear);
     wasRepaired = true;
     hasFault = false;
     hasFaultyData = false;
@@ -185,7 +195,11 @@ public final class ActorPlan {
   }
 
   boolean isNeeded() {
-    return isChosen() && parts.values().stream().anyMatch(PartUndo::differs);
+    return isChosen() && differs();
+  }
+
+  boolean differs() {
+    return parts.values().stream().anyMatch(PartUndo::differs);
   }
 
   /** Why it is left out, although it is needed. */

@@ -1,6 +1,7 @@
 package io.holdfast.undo;
 
 import io.holdfast.overview.ActorChange;
+import io.holdfast.overview.ChangeTransaction;
 import io.holdfast.overview.PastTurn;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,8 +23,13 @@ public record RevertChoice(List<String> actors, long timeMs, long untilMs, List<
 
   boolean isFaulty(PastTurn turn) {
     ActorChange change = turn.change();
-    return (changedBy.isEmpty() || changedBy.contains(change.operation())) && change.timeMs() <= untilMs
-        && (!deleted || deletes(turn));
+    return (changedBy.isEmpty() || operationsOf(turn).stream().anyMatch(changedBy::contains))
+        && change.timeMs() <= untilMs && (!deleted || deletes(turn));
+  }
+
+  /** A transaction is faulty as a whole if one of its operations is. */
+  static List<String> operationsOf(PastTurn turn) {
+    return turn.change().transaction().map(ChangeTransaction::operations).orElse(List.of(turn.change().operation()));
   }
 
   static boolean deletes(PastTurn turn) {

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public final class RevertPlan {
   /** The reasons, by the names of the actors. */
   public final Map<String, String> skipped = new ConcurrentSkipListMap<>();
 
+  /** The actors that go back together. */
+  final List<RevertGroup> groups = new ArrayList<>();
   final HostOperations host;
   final HostRetries retries;
   final RevertChoice choice;
@@ -95,15 +98,22 @@ public final class RevertPlan {
       }
     }
     tellOfUnchosen();
-    plans.values().removeIf(plan -> skipped.containsKey(plan.actor) || !plan.isNeeded() || isRefused(plan));
+    plans.values().stream().filter(plan -> !skipped.containsKey(plan.actor) && plan.isNeeded())
+        .forEach(plan -> plan.refusal().ifPresent(why -> skipped.put(plan.actor, why)));
+    for (RevertGroup group : RevertGroup.among(plans.values(), skipped.keySet())) {
+      Map<ActorPlan, String> refusals = group.refusals();
+      refusals.forEach((plan, why) -> skipped.put(plan.actor, why));
+      if (refusals.isEmpty()) {
+        groups.add(group);
+      }
+    }
+    List<ActorPlan> planned = plans.values().stream()
+        .filter(plan -> !skipped.containsKey(plan.actor) && plan.isNeeded()).toList();
+    Set<ActorPlan> kept = new HashSet<>(planned);
+    groups.forEach(group -> kept.addAll(group.members));
+    plans.values().retainAll(kept);
     tellOfMissedReminders();
-    return List.copyOf(plans.values());
-  }
-
-  boolean isRefused(ActorPlan plan) {
-    Optional<String> refusal = plan.refusal();
-    refusal.ifPresent(why -> skipped.put(plan.actor, why));
-    return refusal.isPresent();
+    return planned;
   }
 
   /** Reads what these actors have done since their latest known turns. */
@@ -141,7 +151,7 @@ public final class RevertPlan {
       PastTurn turn = PastTurn.joined(pieces);
       pieces.clear();
       TurnPage log = shortLogs.get(partitionOfPieces);
-      operations.add(turn.change().operation());
+      operations.addAll(RevertChoice.operationsOf(turn));
       if (!choice.isFaulty(turn)) {
         ReminderUndo.learn(turn, cancellations);
       }
@@ -242,8 +252,9 @@ public final class RevertPlan {
   }
 
   private void tellOfMissedReminders() {
-    plans.values().stream().flatMap(ActorPlan::missedReminders).distinct().sorted().forEach(operation ->
-        tellOf(plan -> plan.missedReminders().anyMatch(operation::equals), "'" + operation.replace("%", "%%")
+    plans.values().stream().filter(ActorPlan::isNeeded).flatMap(ActorPlan::missedReminders).distinct().sorted()
+        .forEach(operation -> tellOf(plan -> plan.isNeeded() && plan.missedReminders().anyMatch(operation::equals),
+            "'" + operation.replace("%", "%%")
             + "' has run on %s while a reminder was missing. If it would have cancelled that reminder, leave these "
             + "actors out, or cancel it again afterwards"));
   }

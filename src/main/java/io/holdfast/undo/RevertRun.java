@@ -1,5 +1,6 @@
 package io.holdfast.undo;
 
+import io.holdfast.actor.history.Differences;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
@@ -20,7 +21,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Carries out a {@link RevertPlan}. The host refuses the turn of an actor that has changed meanwhile. Then this reads
- * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. Blocks.
+ * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. A
+ * {@link RevertGroup} goes back in one transaction, and its calls never wait. Blocks.
  */
 @ApiStatus.Internal
 public final class RevertRun {
@@ -65,7 +67,7 @@ public final class RevertRun {
   public long apply(List<ActorPlan> actors) {
     actors.forEach(actor -> shown.put(actor, new Previewed(actor.number, actor.lost().size(), actor.repairs)));
     toldMs = plan.clock.getAsLong();
-    HostRetries.forEach(actors, this::attempt);
+    HostRetries.forEach(actors.stream().filter(actor -> actor.shares.isEmpty()).toList(), this::attempt);
     for (int round = 0; round < ROUNDS; round++) {
       int most = round == 0 ? HistoryQuery.MOST_PATTERNS : HELD_AT_ONCE;
       for (List<ActorPlan> all : actors.stream().filter(stale::contains)
@@ -76,7 +78,66 @@ public final class RevertRun {
       }
     }
     stale.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
+    applyGroups();
     return reverted.get();
+  }
+
+  private void applyGroups() {
+    List<RevertGroup> open = plan.groups;
+    for (int round = 0; !open.isEmpty(); round++) {
+      Set<RevertGroup> again = ConcurrentHashMap.newKeySet();
+      HostRetries.forEach(open, group -> attemptTogether(group, again));
+      open = open.stream().filter(again::contains).toList();
+      List<ActorPlan> members = open.stream().flatMap(group -> group.members.stream()).toList();
+      try {
+        for (int from = 0; from < members.size(); from += HistoryQuery.MOST_PATTERNS) {
+          plan.catchUp(members.subList(from, Math.min(members.size(), from + HistoryQuery.MOST_PATTERNS)));
+        }
+      } catch (HoldfastException why) {
+        open.forEach(group -> shownOf(group).forEach(actor -> giveUp(actor, why.getMessage(), failed)));
+        return;
+      }
+      boolean isLast = round == ROUNDS;
+      open = open.stream().filter(group -> staysOpen(group, isLast)).toList();
+    }
+  }
+
+  private List<ActorPlan> shownOf(RevertGroup group) {
+    return group.members.stream().filter(shown::containsKey).toList();
+  }
+
+  private Future<?> attemptTogether(RevertGroup group, Set<RevertGroup> again) {
+    Map<String, ActorUndo> turns = group.turns();
+    return plan.retries.insist(() -> plan.host.undoActors(turns)).transform(done -> {
+      if (done.succeeded()) {
+        shownOf(group).forEach(actor -> successOf(actor).run());
+      } else if (done.cause() instanceof Unknown) {
+        shownOf(group).forEach(actor -> uncertain.put(actor, successOf(actor)));
+        again.add(group);
+      } else if (done.cause() instanceof StaleToken) {
+        again.add(group);
+      } else {
+        shownOf(group).forEach(actor -> giveUp(actor, "it goes back in one transaction with "
+            + Differences.counted(turns.size() - 1, "other actor", "other actors") + ": " + done.cause().getMessage(),
+            failed));
+      }
+      return Future.succeededFuture();
+    });
+  }
+
+  /** Decides anew, and returns whether the group is tried again. */
+  private boolean staysOpen(RevertGroup group, boolean isLast) {
+    List<ActorPlan> actors = shownOf(group);
+    if (group.needed().isEmpty() && group.members.stream().noneMatch(ActorPlan::differs) || actors.stream()
+        .allMatch(actor -> uncertain.containsKey(actor) && actor.repairs > shown.get(actor).repairs)) {
+      actors.forEach(actor -> uncertain.getOrDefault(actor, reverted::incrementAndGet).run());
+      return false;
+    } else if (isLast || !group.needed().equals(actors) || !group.refusals().isEmpty()
+        || !takesUnseenChanges && actors.stream().anyMatch(actor -> actor.number != shown.get(actor).number)) {
+      actors.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
+      return false;
+    }
+    return true;
   }
 
   private void retry(List<ActorPlan> actors, boolean holds) {
@@ -113,6 +174,8 @@ public final class RevertRun {
           + "--only 'reminder:*' --before-first", plan.skipped);
     } else if (!actor.isNeeded()) { // somebody else has made it what the plan wanted
       reverted.incrementAndGet();
+    } else if (!actor.shares.isEmpty()) { // a new transaction, whose partners this run has not read
+      giveUp(actor, HAS_CHANGED, plan.skipped);
     } else if (actor.refusal().isPresent()) {
       giveUp(actor, actor.refusal().get(), plan.skipped);
     } else {

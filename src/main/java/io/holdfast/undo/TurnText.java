@@ -54,12 +54,20 @@ public final class TurnText {
       lines.add("with an idempotency key");
     }
     lines.addAll(ofKeys(turn.keys().stream().filter(key -> !key.isOwn()).map(KeyChange::status).toList()));
+    turn.change().transaction().ifPresent(its -> lines.add("together with " + some(its.partners(), its.objects() - 1)));
     return brief(turn.change(), lines);
+  }
+
+  /** Names some of so many objects. */
+  static String some(List<String> names, int count) {
+    int shown = Math.min(MOST_LINES, names.size());
+    return String.join(", ", names.subList(0, shown)) + (shown >= count ? "" : (shown == 0 ? "" : " and ")
+        + Differences.counted(count - shown, "other object", "other objects"));
   }
 
   static ActorChange brief(ActorChange change, List<String> difference) {
     return new ActorChange(change.actor(), change.timeMs(), change.operation(), change.by(), change.number(),
-        difference, Optional.empty(), Optional.empty(), List.of(), change.continued());
+        difference, Optional.empty(), Optional.empty(), List.of(), change.continued(), change.transaction());
   }
 
   static String of(ReminderChange change) {

@@ -24,6 +24,7 @@ final class LogSurvey extends HistorySieve {
   private final Deque<HistoryCursor> latest = new ArrayDeque<>();
   /** For each actor whose state's number is not held by a fact: the first fact of its latest change. */
   private final LongObjectHashMap<Long> unheld = new LongObjectHashMap<>();
+  private List<StoredRecord.Turn> notedBatch;
 
   /** @param latest the places of the last turns that are shown, the oldest first */
   record Surveyed(TurnPage coverage, List<Long> snapshots, Touched touched, Deque<HistoryCursor> latest) {
@@ -61,6 +62,10 @@ final class LogSurvey extends HistorySieve {
         latest.remove();
       }
       touched.add(record.incarnation(), Touched.ACTOR);
+      if (batch() != notedBatch) {
+        notedBatch = batch();
+        notedBatch.forEach(turn -> touched.add(turn.incarnation(), Touched.PARTNER));
+      }
       entriesOf(record, key -> {
         touched.add(record.incarnation(), Touched.SOME_ENTRIES);
         touched.add(record.incarnation(), key);

@@ -55,6 +55,11 @@ final class RawFacts {
         || of(record).stream().anyMatch(fact -> !nameOf(fact).equals("message_delivered"));
   }
 
+  /** Whether a turn of any object has more than a stored answer of a session, or the token of a lock. */
+  static boolean changesObject(StoredRecord record) {
+    return of(record).stream().anyMatch(fact -> !nameOf(fact).startsWith("$"));
+  }
+
   static ActorFact decode(byte[] fact) {
     return fact == null ? null : (ActorFact) FactObject.STORED.facts().decode(fact);
   }

@@ -9,6 +9,7 @@ import io.holdfast.model.call.Author;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.ChangeCaller;
+import io.holdfast.overview.ChangeTransaction;
 import io.holdfast.overview.EntryChange;
 import io.holdfast.overview.PastTurn;
 import io.holdfast.overview.PastTurn.KeyChange;
@@ -48,6 +49,7 @@ final class ShownTurn {
   private final HistoryScan scan;
   private final StoredRecord record;
   private final TurnStamp stamp;
+  private final Optional<ChangeTransaction> transaction;
   private final boolean changesData;
   private final byte[] stateBefore;
   private final long from;
@@ -59,7 +61,9 @@ final class ShownTurn {
   private List<ReminderChange> reminders = new ArrayList<>();
   private long bytes;
 
-  ShownTurn(HistoryScan scan, PastActor actor, StoredRecord record, HistoryCursor place) {
+  ShownTurn(HistoryScan scan, PastActor actor, StoredRecord record, HistoryCursor place,
+      Optional<ChangeTransaction> transaction) {
+    this.transaction = transaction;
     this.scan = scan;
     this.actor = actor;
     this.record = record;
@@ -70,6 +74,12 @@ final class ShownTurn {
     changesData = RawFacts.changesData(record);
     stateBefore = changesData ? actor.state() : null;
     from = actor.position();
+  }
+
+  /** As users know it. */
+  static String operationOf(TurnStamp stamp) {
+    String operation = stamp.unmarked().operation();
+    return EDITS.getOrDefault(operation, operation);
   }
 
   /** Whether the actor's code has run. Otherwise the host has only noted something. */
@@ -142,10 +152,11 @@ final class ShownTurn {
     Optional<PastValue> before = RawFacts.state(stateBefore);
     Optional<PastValue> after = stateAfter == stateBefore ? before : RawFacts.state(stateAfter);
     List<String> lines = isFirst ? difference(before, after, hasMore) : List.of();
-    ActorChange change = new ActorChange(actor.name, stamp.timeMs(),
-        EDITS.getOrDefault(stamp.operation(), stamp.operation()), caller(), number(), lines,
-        before.filter(any -> values), after.filter(any -> values), values ? entries : List.of(), !isFirst);
+    ActorChange change = new ActorChange(actor.name, stamp.timeMs(), operationOf(stamp), caller(), number(), lines,
+        before.filter(any -> values), after.filter(any -> values), values ? entries : List.of(), !isFirst,
+        transaction);
     long size = bytes + (values ? length(stateBefore) + length(stateAfter) : 0) + String.join("", lines).length()
+        + transaction.map(its -> String.join("", its.partners()).length()).orElse(0)
         + ScratchMap.AROUND * (3L + events.size() + keys.size()) + events.stream()
             .flatMap(event -> event.outcome().stream()).mapToLong(call -> Weight.of(call.args(), Long.MAX_VALUE)).sum();
     TurnPiece piece = new TurnPiece(place, new PastTurn(change, changesData, place.index(), from, actor.position(),

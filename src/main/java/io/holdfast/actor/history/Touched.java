@@ -9,6 +9,8 @@ final class Touched {
   static final Touched ALL = new Touched(0);
   /** In place of a key: the actor changes. */
   static final String ACTOR = "actor";
+  /** In place of a key: the object, which may be no actor, changes in a transaction of the history. */
+  static final String PARTNER = "partner";
   /** In place of a key: some of its entries change. */
   static final String SOME_ENTRIES = "entries";
   /** In place of a key: all its entries go. */

@@ -3,13 +3,24 @@ package io.holdfast.actor.history;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.overview.ChangeTransaction;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Replays the actors of a history, to learn what came before each of its turns. */
 final class TurnReplay extends HistorySieve {
+  /** In the scratch map: the name of each incarnation that may be a partner. */
+  private static final String NAME = "name ";
+
   private final LogSurvey.Surveyed survey; // null if the log is read only once
   private final Touched touched;
   private final Consumer<TurnPiece> taker;
+  private List<StoredRecord.Turn> knownBatch;
+  private List<StoredRecord.Turn> members; // this and the next: of that batch
+  private List<String> operations;
 
   /** A snapshot has replaced the log since the survey. */
   static final class LogReplaced extends RuntimeException {
@@ -44,6 +55,9 @@ final class TurnReplay extends HistorySieve {
 
   @Override
   protected boolean wantsObject(long incarnation, String name) {
+    if (touched.has(incarnation, Touched.PARTNER)) {
+      scan.scratch.set(NAME + incarnation, name.getBytes(StandardCharsets.UTF_8));
+    }
     return touched.has(incarnation, Touched.ACTOR) && super.wantsObject(incarnation, name);
   }
 
@@ -55,12 +69,28 @@ final class TurnReplay extends HistorySieve {
     } else if (record instanceof KeptFacts more) {
       actor.restore(more.facts());
     } else if (isShown(record)) {
-      ShownTurn turn = new ShownTurn(scan, actor, record, place(record));
+      ShownTurn turn = new ShownTurn(scan, actor, record, place(record), transactionOf(record));
       actor.replay(record, turn);
       turn.giveTo(taker);
     } else {
       actor.replay(record, null);
     }
     actor.save(record instanceof Dropped);
+  }
+
+  private Optional<ChangeTransaction> transactionOf(StoredRecord own) {
+    if (batch() != knownBatch) {
+      knownBatch = batch();
+      members = knownBatch.stream().filter(RawFacts::changesObject).toList();
+      operations = members.stream().map(StoredRecord.Turn::stamp).filter(Objects::nonNull).map(ShownTurn::operationOf)
+          .distinct().toList();
+    }
+    if (members.size() < 2 || !RawFacts.changesObject(own)) {
+      return Optional.empty();
+    }
+    List<String> partners = members.stream().filter(turn -> turn != own).limit(ChangeTransaction.MOST_PARTNERS)
+        .map(turn -> scan.scratch.get(NAME + turn.incarnation())).filter(Objects::nonNull)
+        .map(name -> new String(name, StandardCharsets.UTF_8)).toList();
+    return Optional.of(new ChangeTransaction(index() + "-" + firstOfBatch(), members.size(), partners, operations));
   }
 }

@@ -6,5 +6,8 @@
  * pages. A history begins at the time at which its snapshot was complete, because a snapshot is fuzzy. The command
  * plans a revert. The host applies it as an edit, if the actor or the chosen fields are still as the plan has seen
  * them. Start at {@code TurnStamp}, {@code HistoryScan}, {@code ActorPlan}, {@code ActorRevert} and {@code KeyMarks}.
+ *
+ * <p><b>Transactions.</b> Their turns share a record, which has no names. So a replay also keeps the names of all
+ * objects that may be partners. {@code RevertGroup} decides which actors go back together.
  */
 package io.holdfast.actor.history;

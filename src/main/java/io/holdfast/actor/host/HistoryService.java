@@ -22,6 +22,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -56,14 +57,20 @@ final class HistoryService {
   Future<HistoryPage> actorHistory(HostCall asked, List<String> names, long sinceMs, String after, int limit,
       boolean reverse, boolean values) {
     return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)
-        .page(directory.layout(), this::changes).map(TurnPage::toChanges);
+        .page(directory.layout(), this::changes).map(page -> visible(asked, page)).map(TurnPage::toChanges);
   }
 
   @Needs(Right.OWN_CHECK)
   Future<TurnPage> actorTurns(HostCall asked, List<String> names, long sinceMs, String after, int limit,
       boolean reverse, boolean values) {
     return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)
-        .page(directory.layout(), this::turns);
+        .page(directory.layout(), this::turns).map(page -> visible(asked, page));
+  }
+
+  private static TurnPage visible(HostCall asked, TurnPage page) {
+    return asked.isTrusted() ? page : page.with(page.turns().stream().map(turn -> turn.withPartners(name ->
+        asked.user().may(name, Objects.requireNonNullElse(ActorNames.type(name), ""), HostCall.WATCH, true))).toList(),
+        page.next());
   }
 
   /** As a search, a history never looks at other actors. */

@@ -362,7 +362,7 @@ public final class RecordCodec {
     return new Kept(made, factNumber, sessions, latest, answers(in, sessions));
   }
 
-  private static List<byte[]> facts(RecordInput in) {
+  static List<byte[]> facts(RecordInput in) {
     int count = in.count();
     List<byte[]> facts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

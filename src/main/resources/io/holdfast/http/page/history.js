@@ -5,6 +5,7 @@ import { plain } from './names.js';
 import { html, useEffect, useRef, useState } from './preact.js';
 
 const PAGE = 20;
+const MOST_PARTNERS = 10;
 
 const clock = new Intl.DateTimeFormat(undefined, {
   month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23',
@@ -42,17 +43,24 @@ function Beginning({ ms }) {
       a backup.`;
 }
 
+function partnersOf({ objects, partners }) {
+  const named = partners.slice(0, MOST_PARTNERS).map(name => plain(name));
+  const others = objects - 1 - named.length;
+  return [...named, ...others ? [`${others} other object${others === 1 ? '' : 's'}`] : []].join(', ');
+}
+
 export function ActorHistory({ name }) {
   const { changes, begins_ms: beginsMs, next, problem, code, isReading, refresh, more } = useHistory(name);
   const isFinal = code === 'BadArguments' || code === 'Denied'; // a host without a journal, or no permission
   return html`
     <div class="history">
       <h3>History</h3>
-      ${changes.length > 0 && html`<ol>${changes.map(({ time_ms: ms, operation, by, difference }) => html`
+      ${changes.length > 0 && html`<ol>${changes.map(({ time_ms: ms, operation, by, difference, transaction }) => html`
         <li><p><span class="soft"><${Time} ms=${ms} /></span> <b><bdi>${plain(operation)}</bdi></b>
           ${' '}<span class="soft">by <bdi>${plain(by.text)}</bdi></span></p>
           ${(difference.length ? difference : ['no difference']).map(line => html`
-            <p class="json"><bdi>${plain(readableLine(line))}</bdi></p>`)}</li>`)}</ol>`}
+            <p class="json"><bdi>${plain(readableLine(line))}</bdi></p>`)}
+          ${transaction && html`<p class="soft">together with <bdi>${partnersOf(transaction)}</bdi></p>`}</li>`)}</ol>`}
       ${problem && html`<p class=${isFinal ? 'soft' : 'alarm'} role=${isFinal ? 'status' : 'alert'}>
         ${plain(problem)}</p>`}
       ${!problem && (isReading || !next) && html`<p class="soft" role="status">${isReading ? 'Reading the log…'

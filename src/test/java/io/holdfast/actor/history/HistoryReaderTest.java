@@ -15,6 +15,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.BatchRecord;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.LogHead;
@@ -25,11 +26,13 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.KeptUntil;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.kit.Portable;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.Author;
 import io.holdfast.overview.ActorChange;
+import io.holdfast.overview.ChangeTransaction;
 import io.holdfast.overview.HistoryGap;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.PastValue;
@@ -165,15 +168,23 @@ class HistoryReaderTest {
 
   // ---------------------------------------------------------------- logs by hand
 
-  /** A log of the one actor a/1. */
+  /** A log of the actor a/1. */
   private static final class WrittenLog implements PastEntries {
     private static final Made MADE = new Made("a/1", 100, FactObject.STORED.name(), DictValue.of());
     private final List<Consumer<Reader>> steps = new ArrayList<>();
     private int protocol = TurnStamp.PROTOCOL;
 
     WrittenLog add(boolean inSnapshot, StoredRecord record) {
+      return add(inSnapshot, RecordCodec.encodeStored(record));
+    }
+
+    WrittenLog batch(TurnRecord... turns) {
+      return add(false, RecordCodec.encode(new BatchRecord(List.of(turns))));
+    }
+
+    private WrittenLog add(boolean inSnapshot, byte[] record) {
       RecordOutput entry = Entry.begin(100, 1, new LogHead(protocol, 100));
-      Entry.record(entry, RecordCodec.encodeStored(record));
+      Entry.record(entry, record);
       byte[] bytes = Entry.end(entry);
       long index = steps.size();
       steps.add(reader -> reader.entry(index, inSnapshot, bytes));
@@ -250,6 +261,41 @@ class HistoryReaderTest {
     assertThat(page.beginsMs()).contains(19L);
     assertThat(differences(page)).containsExactly("count 1 -> 2; lines[1] \"a\" -> \"b\"");
     assertThat(new WrittenLog().snapshot(3, 1, "a", 0).turn(2, "b", 20).page().beginsMs()).contains(19L);
+  }
+
+  private static TurnRecord share(long incarnation, long count, String operation, long timeMs) {
+    return new TurnRecord("", incarnation, count, List.of(new ActorFact.StateSet(1, DictValue.of("count", count))),
+        FactObject.STORED.facts(), List.of(), List.of(),
+        timeMs == 0 ? null : new TurnStamp(timeMs, operation, Author.UNKNOWN));
+  }
+
+  @Test
+  void theChangesOfATransactionHaveOneTimeAndNameEachOther() throws IOException {
+    TurnRecord onlyAnswers = new TurnRecord("", 400, 1, List.of(), null, List.of(), List.of(), null);
+    WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE)
+        .add(false, new Made("a/2", 200, FactObject.STORED.name(), DictValue.of()))
+        .add(false, new Made("jobs", 300, "queue", DictValue.of()))
+        .batch(share(100, 1, "pay", 10), share(200, 1, "take", 12), share(300, 1, "", 0), onlyAnswers)
+        .batch(onlyAnswers, share(100, 2, "pay", 20));
+    for (boolean reverse : List.of(false, true)) {
+      assertThat(changes(pages(log, "a/*", reverse, 1, TINY), reverse)).map(List::getFirst)
+          .map(change -> change.actor() + " " + change.timeMs() + " " + change.transaction().map(its ->
+              its.id() + " " + its.objects() + its.partners() + its.operations()).orElse("alone"))
+          .containsExactly("a/1 12 3-1 3[a/2, jobs][pay, take]", "a/2 12 3-1 3[a/1, jobs][pay, take]", "a/1 20 alone");
+    }
+    assertThat(log.page().changes().getFirst().transaction().orElseThrow().partners()).containsExactly("a/2", "jobs");
+  }
+
+  @Test
+  void aLargeTransactionIsCountedAndNamesOnlySomePartners() throws IOException {
+    WrittenLog log = new WrittenLog();
+    IntStream.rangeClosed(1, 1_000).forEach(key ->
+        log.add(false, new Made("a/" + key, 100L * key, FactObject.STORED.name(), DictValue.of())));
+    log.batch(IntStream.rangeClosed(1, 1_000).mapToObj(key -> share(100L * key, 1, "pay", key))
+        .toArray(TurnRecord[]::new));
+    ChangeTransaction transaction = log.page().changes().getFirst().transaction().orElseThrow();
+    assertThat(transaction.objects()).isEqualTo(1_000);
+    assertThat(transaction.partners()).hasSize(ChangeTransaction.MOST_PARTNERS).startsWith("a/2", "a/3");
   }
 
   @Test
