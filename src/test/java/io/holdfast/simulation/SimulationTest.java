@@ -8,7 +8,9 @@ import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,15 @@ class SimulationTest {
   @Test
   void noOrderlyStopRepeatsOrCutsOffACall() {
     assertNoFindings((SEEDS + 4) / 5, RollingRun::of);
+  }
+
+  @Test
+  void noSeedShowsHalfATransactionOrAnotherOrderThanASerialOne(@TempDir Path directory) {
+    Set<TransactionRun.Situation> met = EnumSet.noneOf(TransactionRun.Situation.class);
+    assertNoFindings((SEEDS + 4) / 5, seed -> met.addAll(TransactionRun.of(seed, directory)));
+    if (SEEDS >= USUAL_SEEDS) {
+      assertThat(met).containsExactly(TransactionRun.Situation.values());
+    }
   }
 
   private static void assertNoFindings(int seeds, LongConsumer run) {
