@@ -11,7 +11,7 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.object.ObjectRuntime;
-import io.holdfast.object.batch.JointTurn;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -50,7 +50,7 @@ final class UnreadAnswers {
   }
 
   void sent(BridgeCall call) {
-    unread.put(call.caller().callId(), JointTurn.objectsOf(call));
+    unread.put(call.caller().callId(), BatchRun.objectsOf(call));
   }
 
   void received(long call) {

@@ -499,9 +499,7 @@ public final class SharedObjects implements ProxiesWithOptions {
       calls.accept(together);
       together.requireUsed();
       RecordedCalls recorded = together.calls();
-      done = together.send(this.calls, (sent, its) -> this.calls.call(hostReference, "host", "batch",
-          Arguments.positional(sent), recorded.passed, unnamed, its, Wait.none(), false, recorded::convert))
-          .map(recorded::complete);
+      done = together.send(this.calls, hostReference, unnamed).map(recorded::complete);
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
@@ -626,14 +624,15 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Future<Object> send(CallTarget target, String operation, Arguments arguments, PassedReferences passed,
       long deadline, CallTerms its) {
-    Promise<Object> promise = calls.promise(its);
-    Origin origin = Origin.current();
-    TraceContext trace = calls.trace(null, operation, promise);
+    Promise<Object> answer = calls.promise(its);
+    Origin origin = calls.origin(target.name(), operation, its, answer);
+    Promise<Object> promise = CallMaker.promiseIn(origin, answer);
+    TraceContext trace = calls.trace(null, operation, answer);
     CallMemory memory = calls.admit(target.name(), operation, arguments, promise);
     calls.inOrder(target.name(), heldByName, arguments, passed, deadline, promise, memory, complete -> calls.send(
         target, CallRequest.plain(operation, complete, false, unnamed, deadline, origin, trace, promise)
             .with(its, memory)));
-    return promise.future();
+    return answer.future();
   }
 
   /** The operations of the host itself: create, find and list objects, and read its status. */

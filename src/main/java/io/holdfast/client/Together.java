@@ -6,6 +6,7 @@ import io.holdfast.client.call.Reference;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.value.DictValue;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The calls of a batch over several objects, while {@link SharedObjects#together} records them. */
@@ -109,14 +109,13 @@ public final class Together {
   /**
    * Ends the recording, finds the objects, and makes the call. Like a single call, it goes on at the next objects of
    * the names if it did not run because one is gone.
-   *
-   * @param call sends the calls of the batch
    */
-  Future<Object> send(CallMaker maker, BiFunction<Value, CallTerms, Future<Object>> call) {
+  Future<Object> send(CallMaker maker, Reference host, Caller holder) {
     ListValue recorded = calls.close();
-    return maker.together(objects, terms, its -> find()
+    return maker.together(objects, terms, (its, origin) -> find()
         .compose(found -> meanTwoOfOneName(found) ? findAgain(found) : Future.succeededFuture(found))
-        .compose(found -> send(recorded, found, sent -> call.apply(sent, its))));
+        .compose(found -> send(recorded, found,
+            sent -> maker.sendBatch(host, sent, calls.passed, holder, its, calls::convert, origin))));
   }
 
   private Future<Object> send(ListValue recorded, Map<Reference, RefValue> found,

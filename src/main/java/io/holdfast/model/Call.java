@@ -63,6 +63,9 @@ public abstract class Call {
   private Author author;
   private PassedRights rights = PassedRights.ALL;
   private boolean hidesStack;
+  private long age; // 0 until it has begun a transaction
+  private boolean isOutsideTransaction;
+  private Consumer<Call> others; // null unless it is a batch
 
   /**
    * Where a call has come from, for the log.
@@ -175,6 +178,34 @@ public abstract class Call {
   /** Call this before the call is routed. */
   public final void passesWith(PassedRights known) {
     rights = known;
+  }
+
+  /** Lower for a call that began its first transaction earlier. */
+  public final long age() {
+    return age;
+  }
+
+  /** It begins a transaction. If it runs again, it keeps the first age. */
+  public final void beginsAt(long now) {
+    age = age == 0 ? now : age;
+  }
+
+  /** Whether it is known not to join the transaction of the operation that has made it. */
+  public final boolean isOutsideTransaction() {
+    return isOutsideTransaction;
+  }
+
+  public final void stayOutsideTransaction() {
+    isOutsideTransaction = true;
+  }
+
+  /** Takes the calls of a batch to their objects; null if it has passed no router. */
+  public final Consumer<Call> others() {
+    return others;
+  }
+
+  public final void reachOthersBy(Consumer<Call> routes) {
+    others = routes;
   }
 
   /** Has the failure, or null for a success, shown to this one before the caller gets it. The first witness stays. */

@@ -93,13 +93,13 @@ public final class CallBatch {
   }
 
   /**
-   * Runs one call of a batch that has calls of other objects, too.
+   * Runs one call of a transaction.
    *
-   * @param done how many calls of the batch have run
-   * @param passedOn whether a later call of the batch gets its result
+   * @param done how many calls of its batch have run; 0 if it is in none
+   * @param forCaller whether the client alone gets its result
    */
-  public Value run(BatchCall call, int done, boolean passedOn) throws Throwable {
-    BatchStep step = step(call, passedOn);
+  public Value run(String operation, Arguments arguments, int done, boolean forCaller) throws Throwable {
+    BatchStep step = step(operation, arguments, forCaller);
     requireTimeAndMemory(done, step.operation());
     Value result = null;
     Throwable failure = null;
@@ -109,8 +109,8 @@ public final class CallBatch {
       failure = e;
     }
     if (needsCopy) { // also when the operation has caught what said so
-      throw new BadArguments("'" + live.name + "' cannot undo this operation, so it takes no batch with other objects; "
-          + "call it alone");
+      throw new BadArguments("'" + live.name + "' cannot undo this operation, so it takes no batch with other objects, "
+          + "and no call from a transaction; call it alone, or send it as a message");
     } else if (failure != null) {
       throw failure;
     }
@@ -125,7 +125,7 @@ public final class CallBatch {
     for (int i = 0; i < calls.size(); i++) {
       BatchCall call = calls.get(i);
       try {
-        checked.add(step(call, false));
+        checked.add(step(call.op(), Arguments.of(call.args()), true));
       } catch (HoldfastException refused) {
         throw prefixed(place(i, calls.size(), call.op()), refused);
       }
@@ -140,15 +140,15 @@ public final class CallBatch {
     }
   }
 
-  private BatchStep step(BatchCall call, boolean passedOn) {
-    if (ObjectOperations.MODEL.find(call.op()) != null && live.type.model().find(call.op()) == null) {
+  private BatchStep step(String name, Arguments arguments, boolean forCaller) {
+    if (ObjectOperations.MODEL.find(name) != null && live.type.model().find(name) == null) {
       throw new BadArguments("a batch takes operations of the object's type only; call this one alone");
     }
-    OperationModel operation = live.type.model().operation(call.op());
+    OperationModel operation = live.type.model().operation(name);
     if (operation.grows()) {
       live.requireRoomToGrow("the batch");
     }
-    return new BatchStep(operation, Arguments.of(call.args()), operation.answersWithData() && !passedOn);
+    return new BatchStep(operation, arguments, operation.answersWithData() && forCaller);
   }
 
   // ---------------------------------------------------------------- running

@@ -108,8 +108,14 @@ final class CallChecks {
     } else { // reads run again when repeated
       call.markFacts();
     }
-    turn.commitCommon(new TokenSeen(guard.lock(), guard.token()));
-    turn.parked().endStale(guard);
+    storeToken(guard);
+  }
+
+  void storeToken(Guard guard) {
+    if (live.common.isNews(guard, live.name)) {
+      turn.commitCommon(new TokenSeen(guard.lock(), guard.token()));
+      turn.parked().endStale(guard);
+    }
   }
 
   /** @throws HoldfastException as {@link #passGuard} */
@@ -165,7 +171,7 @@ final class CallChecks {
     found.result().ifPresent(first -> {
       call.markFacts(); // as in getsKeptAnswer
       call.markReplay();
-      turn.answers().add(call, first.result(), first.failure());
+      turn.replay(call, first.result(), first.failure());
     });
     return found.result().isPresent();
   }

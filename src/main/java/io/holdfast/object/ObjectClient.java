@@ -13,7 +13,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
-import io.holdfast.object.batch.JointTurn;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.reference.ReferenceHost;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
@@ -52,7 +52,7 @@ public interface ObjectClient {
     TypeModel type = typeOf(call.object());
     try {
       ActorNames.requireCallable(call.object(), isOfActor(call.object()));
-      if (type != null && !call.op().equals(JointTurn.OPERATION)) {
+      if (type != null && !call.op().equals(BatchRun.OPERATION)) {
         CallData asked = new CallData(CallTarget.of(call.object()), call.op(),
             CommonNames.inDoubt(call.op(), arguments), Caller.anonymous(), Call.NO_DEADLINE, null, null);
         CommonNames.requireUnmistaken(type, asked);

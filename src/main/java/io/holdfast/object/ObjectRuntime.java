@@ -25,8 +25,6 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ReferenceNames;
-import io.holdfast.object.batch.BatchMember;
-import io.holdfast.object.batch.JoinCall;
 import io.holdfast.object.instance.PlainObject;
 import io.holdfast.object.loop.AwaitedObjects;
 import io.holdfast.object.paging.PageFault;
@@ -39,6 +37,8 @@ import io.holdfast.object.session.ObjectSessions;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.session.SessionNotes;
 import io.holdfast.object.session.UsingSessions;
+import io.holdfast.object.transaction.BatchRun;
+import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -77,7 +77,6 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Under overload, each call begins just before its deadline. Without more time, all would end as Unknown. */
   private static final long LATE_START_MS = 250;
-  private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
@@ -92,6 +91,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private final Turn turn;
   private final ParkedCallers parked;
   private final CallChecks checks;
+  private final Participant participant;
   private final ObjectState state;
   private final Expiry expiry;
   private final boolean tracksUse; // only anonymous objects are dropped when idle
@@ -112,6 +112,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     this.turn = new Turn(live, turns, sessions, notes, this::inTurn);
     this.parked = turn.parked();
     this.checks = new CallChecks(live, turn, sessions);
+    this.participant = new Participant(live, turn, checks, this::run, this::runTurn);
+    turn.takePartAs(participant);
     this.state = new ObjectState(live, sessions, turn);
     this.expiry = new Expiry(live, turn, this::expire);
     this.tracksUse = Names.isAnonymous(name);
@@ -160,13 +162,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (call.origin() != null && object instanceof UserObject) {
       AwaitedObjects.add(live.name, call);
     }
-    if ((turns.isBusy() || turns.isPaused()) && !live.hasEnded() && object instanceof UserObject<?> user
+    if (call instanceof InnerCall inner) {
+      participant.arrive(inner);
+    } else if ((turns.isBusy() || turns.isPaused()) && !live.hasEnded() && object instanceof UserObject<?> user
         && user.answersBesideTurns(call)) {
       return;
-    } else if (turns.pending() != null && !isInBatch() && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
+    } else if (turns.pending() != null && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
       decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
       turn.close();
-    } else {
+    } else if (!participant.refusesAsCycle(call)) {
       turns.call(call);
     }
   }
@@ -189,7 +193,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     call.enters(CallSpan.CallPhase.OBJECT);
     int rescues = call.rescues();
     try {
-      if (!live.hasEnded()) {
+      if (!live.hasEnded() && !participant.isMember()) {
         if (expiry.isOver()) {
           expire();
           HoldfastException gone = live.whyEnded();
@@ -230,7 +234,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   /** Serves those who can go on now; then the turn's facts go to the journal, and its answers to their callers. */
   private void endTurn() {
-    if (!live.hasEnded()) {
+    if (participant.isMember()) { // its turn lasts until the transaction ends
+      return;
+    } else if (!live.hasEnded()) {
       parked.serve();
       expiry.turnEnds();
       turn.reportLosses();
@@ -256,14 +262,17 @@ public final class ObjectRuntime implements SessionLedger.Member {
     OperationModel operation;
     try {
       admit(call);
-      if (object instanceof UserObject<?> user && !(call instanceof JoinCall)) {
+      if (object instanceof UserObject<?> user && !call.operation().equals(BatchRun.OPERATION)) {
         user.prepare(call);
         if (user.answersBesideTurns(call)) {
           return;
         }
       }
       operation = operationOf(call);
-      if (call.idempotencyKey() != null && (operation == null || isCommon(operation) || call instanceof JoinCall)) {
+      if (call instanceof InnerCall inner && object instanceof UserObject && participant.staysOutside(inner)) {
+        return; // only its class could tell
+      } else if (call.idempotencyKey() != null && (operation == null || isCommon(operation)
+          || operation == BatchRun.MODEL)) {
         throw IdempotencyKey.refusalOf(call);
       } else if (operation == null) {
         sessions.received(call.caller().session(), IntStream.range(0, call.arguments().size())
@@ -287,16 +296,22 @@ public final class ObjectRuntime implements SessionLedger.Member {
           turns.overlapping().requireRoom(call);
         }
       }
-      checks.passGuard(call, operation);
+      if (call instanceof InnerCall && participant.isMember()) {
+        participant.checkGuard(call);
+      } else {
+        checks.passGuard(call, operation);
+      }
+      if (call instanceof InnerCall inner && !participant.enter(inner, operation)) {
+        return;
+      } else if (operation == BatchRun.MODEL) {
+        participant.beginBatch(call);
+        return;
+      }
     } catch (PageFault fault) {
-      turns.repeatAfter(fault, call);
+      repeatAfter(fault, call);
       return;
     } catch (RuntimeException | Error refused) {
       turn.finish(call, null, Failures.of(refused));
-      return;
-    }
-    if (call instanceof JoinCall batch) {
-      join(batch);
       return;
     }
     Future<?> later;
@@ -304,7 +319,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       later = turn.run(call, operation,
           isCommon(operation) ? new CommonOperations(live, turn, state, sessions, expiry) : null);
     } catch (PageFault fault) {
-      turns.repeatAfter(fault, call);
+      repeatAfter(fault, call);
       return;
     }
     if (later != null && turn.hasParked()) {
@@ -314,17 +329,28 @@ public final class ObjectRuntime implements SessionLedger.Member {
     }
   }
 
+  private void repeatAfter(PageFault fault, Call call) {
+    if (call instanceof InnerCall inner && participant.isMember()) {
+      participant.repeatAfter(fault, inner);
+    } else {
+      turns.repeatAfter(fault, call);
+    }
+  }
+
   /** Null for {@link #RECEIVED}. */
   private OperationModel operationOf(Call call) {
-    if (call instanceof JoinCall) {
+    if (call.operation().equals(BatchRun.OPERATION)) {
       used();
-      return JoinCall.MODEL;
+      return BatchRun.MODEL;
     }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
       used();
       return live.type.model().overloadOf(own, call.arguments());
-    } else if (call.operation().equals(BATCH) || ReferenceNames.childCalledBy(call.operation()) != null) {
+    } else if (call.operation().equals(BatchRun.OF_ONE) && (call instanceof InnerCall || object instanceof UserObject)) {
+      used();
+      return BatchRun.MODEL;
+    } else if (call.operation().equals(BatchRun.OF_ONE) || ReferenceNames.childCalledBy(call.operation()) != null) {
       used();
     }
     CommonNames.requireUnmistaken(live.type.model(), call.data());
@@ -431,24 +457,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     turn.inNameOf(call, () -> turn.ran(call, operation, outcome));
   }
 
-  /** Holds the object back for a batch over several objects. */
-  private void join(JoinCall call) {
-    turns.hold(call, () -> false);
-    BatchMember member = new BatchMember(live, turn, call, end -> {
-      completeHeld(call, end);
-      turns.drainLater(); // the other objects are let go first
-    });
-    host.run(() -> call.joined(member)); // this turn is over then
-  }
-
-  /** Whether a batch over several objects is running, which may have changed this one in part. */
-  private boolean isInBatch() {
-    return turns.pending() instanceof JoinCall;
-  }
-
-  /** Asks for something that nobody may see in the middle of a batch. */
+  /** Asks for something that nobody may see in the middle of a transaction. */
   <T> Future<T> ask(Supplier<T> question) {
-    if (!isInBatch()) {
+    if (!participant.isMember()) {
       return Future.succeededFuture(question.get());
     }
     Promise<T> answer = Promise.promise();
@@ -545,6 +556,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Whether a turn runs or waits to run. */
   public boolean isBusy() {
     return turns.isBusy();
+  }
+
+  /** Whether a transaction holds it. */
+  public boolean isInTransaction() {
+    return participant.isMember();
   }
 
   /** See {@link TurnQueue#pause}. */
@@ -762,6 +778,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private void breakOff(HoldfastException reason) {
     live.end(reason);
     Call pending = turns.pending();
+    Call outermost = participant.breakOff();
+    if (outermost != null && outermost != pending) {
+      failRunning(outermost);
+    }
     if (pending != null) {
       failRunning(pending);
       turns.release();
@@ -829,7 +849,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   void dropIfIdle(long sinceMs) {
     if (users.anyLives(host.sessions())) {
       touch();
-    } else if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs
+    } else if (!closed && parked.count() == 0 && !turns.isHeld() && lastCallMs < sinceMs
         && turns.countOverlapping() == 0) {
       keepEnd(null, null);
       host.drop();

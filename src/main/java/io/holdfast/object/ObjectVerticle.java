@@ -9,8 +9,6 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
-import io.holdfast.object.batch.JoinCall;
-import io.holdfast.object.batch.JointTurn;
 import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ContextReplies;
@@ -25,6 +23,8 @@ import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.BatchRun;
+import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.Loss;
 import io.holdfast.system.HostPart;
 import io.holdfast.value.DictValue;
@@ -271,10 +271,10 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
   /** Runs the call on the object's context: at once when this is its event loop. Callable from any thread. */
   public void dispatch(Call call) {
     OperationContext.trace(code, call, runtime.type());
-    if (!lasts && !(call instanceof JoinCall)) {
+    if (!lasts && !(call instanceof InnerCall)) {
       call.rescuedBy(this);
     }
-    if (call.operation().equals(JointTurn.OPERATION)) {
+    if (call.operation().equals(BatchRun.OPERATION)) {
       HandoffBatch.now(); // or the batch could reach its further objects before the calls that came ahead of it
     }
     if (!context.inThread()) {

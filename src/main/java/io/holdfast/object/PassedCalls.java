@@ -5,7 +5,6 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.model.Call;
-import io.holdfast.object.batch.JoinCall;
 import io.holdfast.object.session.SessionNotes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,9 +48,9 @@ final class PassedCalls {
     changesState = true;
   }
 
-  /** Whether the journal gets the true answer of this call. */
-  boolean keepsAnswerOf(Call call) {
-    return changesState || call instanceof JoinCall;
+  /** Whether the journal gets the true answer of the running call. */
+  boolean keepsAnswer() {
+    return changesState;
   }
 
   /** Whether the journal gets the running turn. */

@@ -55,6 +55,7 @@ public final class Turn {
   private final SessionNotes notes;
   private final Consumer<Runnable> inTurn;
   private final ParkedCallers parked;
+  private Participant participant; // set once, by the runtime
   private final PassedCalls passed; // null unless a journal keeps an object that passes its calls on
 
   // the call
@@ -93,6 +94,14 @@ public final class Turn {
     passed = live.object.passesCallsOn() && live.host.journal().durable() ? new PassedCalls(notes) : null;
   }
 
+  void takePartAs(Participant own) {
+    participant = own;
+  }
+
+  Participant participant() {
+    return participant;
+  }
+
   // ---------------------------------------------------------------- a call runs
 
   /**
@@ -117,6 +126,7 @@ public final class Turn {
         throw fault;
       } catch (Throwable failure) {
         endUndoable();
+        participant.codeEnds(call);
         HoldfastException refused = common == null && !(failure instanceof BadArguments) ? live.object.ran(operation)
             : null;
         finish(call, null, refused == null ? Failures.of(failure) : refused);
@@ -355,34 +365,53 @@ public final class Turn {
     removedInBatch = true;
   }
 
+  /** How far a turn has got. */
+  public record Mark(int facts, int losses) {
+  }
+
+  public Mark mark() {
+    return new Mark(facts.size(), losses == null ? 0 : losses.size());
+  }
+
+  /** About how large the facts since then are, up to a limit. */
+  public long bytesSince(Mark mark, long enough) {
+    return facts.subList(mark.facts, facts.size()).stream().mapToLong(fact -> live.type.facts().weigh(fact, enough))
+        .sum();
+  }
+
   /** Undoes the facts, the last one first. @throws HoldfastException when that fails, which breaks the object */
   public void undo() {
-    List<Runnable> all = undos;
+    boolean hasFacts = undos != null;
+    if (hasFacts) {
+      undoTo(new Mark(facts.size() - undos.size(), lossesBefore));
+    }
     undos = null;
     removed = null;
-    if (all == null) {
-      return;
+    if (hasFacts && !changedBefore) {
+      undoable.forgetFacts();
     }
+  }
+
+  /** The same for those that were made after the mark. */
+  public void undoTo(Mark mark) {
     if (losses != null) {
-      losses.subList(Math.min(lossesBefore, losses.size()), losses.size()).clear();
+      losses.subList(Math.min(mark.losses, losses.size()), losses.size()).clear();
     }
-    for (int i = all.size() - 1; i >= 0; i--) {
-      Object fact = facts.remove(facts.size() - 1);
+    while (facts.size() > mark.facts) {
+      Object fact = facts.removeLast();
       factNumber--;
       if (shownAs != null) {
         shownAs.remove(fact);
       }
       try {
-        all.get(i).run();
+        undos.removeLast().run();
       } catch (RuntimeException | Error e) {
         throw live.breakBecause("taking back " + fact.getClass().getSimpleName() + " from", e);
       }
     }
     if (facts.isEmpty()) {
+      removed = null;
       notes.madeNoFacts();
-    }
-    if (!changedBefore) {
-      undoable.forgetFacts();
     }
   }
 
@@ -390,6 +419,7 @@ public final class Turn {
 
   /** The type's operation has run to its end. @param answer its result, or its completed Future */
   void ran(Call call, OperationModel operation, Object answer) {
+    participant.codeEnds(call);
     HoldfastException refused = live.object.ran(operation);
     if (refused == null) {
       complete(call, operation, answer);
@@ -454,6 +484,9 @@ public final class Turn {
 
   /** Answers the call with the result, or with the failure unless that is null. A repeat gets the same answer. */
   public void finish(Call call, Value result, HoldfastException failure) {
+    if (participant.takesAnswer(call, result, failure)) {
+      return;
+    }
     boolean toConfirm = removed != null && failure == null && call.confirms();
     if (removed != null && call.removals() != null) {
       call.removals().addAll(removed);
@@ -461,7 +494,7 @@ public final class Turn {
     if (passed != null) {
       passed.answered(call);
     }
-    if (sessions.keep(call, result, failure, removed, toConfirm) && (passed == null || passed.keepsAnswerOf(call))) {
+    if (sessions.keep(call, result, failure, removed, toConfirm) && (passed == null || passed.keepsAnswer())) {
       notes.answered(call.caller(), result, failure,
           !toConfirm ? null : removedInBatch ? sessions.removed(removed)
               : new Removed(factsBefore, facts.size() - factsBefore, List.of()));
@@ -470,6 +503,22 @@ public final class Turn {
       }
     }
     answers.add(call, result, failure);
+  }
+
+  /** Gives the call the answer that an earlier one has got. */
+  void replay(Call call, Value result, HoldfastException failure) {
+    if (!participant.takesAnswer(call, result, failure)) {
+      answers.add(call, result, failure);
+    }
+  }
+
+  /** The call has changed other objects, so a repeat must get its answer here. */
+  void countAsChange(Call call) {
+    live.host.beforeRecord();
+    call.markFacts();
+    if (passed != null) {
+      passed.changesState();
+    }
   }
 
   TurnAnswers answers() {
@@ -542,7 +591,7 @@ public final class Turn {
     shownAs = null;
   }
 
-  /** As {@link #close}, when the record has gone to the journal as a part of a batch. @param record null for none */
+  /** As {@link #close}, when the record has gone to the journal as a part of a transaction. @param record null for none */
   public void closeWith(TurnRecord record, Future<Void> kept) {
     if (record != null) {
       forgetFacts();

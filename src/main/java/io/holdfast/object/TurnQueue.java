@@ -13,7 +13,6 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.WaitingBytes.Load;
-import io.holdfast.object.batch.JoinCall;
 import io.holdfast.object.loop.LoopRounds;
 import io.holdfast.object.loop.TimeSlice;
 import io.holdfast.object.paging.PageFault;
@@ -71,6 +70,7 @@ final class TurnQueue {
   private boolean isFrozen;
   private Predicate<Call> passes; // null unless it is paused
   private Call pending; // a class's Future is awaited: nothing else may run
+  private Call reserved; // a transaction holds the object for this call; null if none does
   private BooleanSupplier hasOutcome; // of the pending call
 
   /**
@@ -91,7 +91,7 @@ final class TurnQueue {
 
   /** Whether a turn has begun that goes on, or runs again, later; or the object is frozen. */
   boolean isHeld() {
-    return pending != null || awaitsDisk || isFrozen;
+    return pending != null || reserved != null || awaitsDisk || isFrozen;
   }
 
   boolean isTurning() {
@@ -374,9 +374,32 @@ final class TurnQueue {
     watchQueued();
   }
 
+  /** Whether the Future of the pending call is complete. */
+  boolean hasOutcome() {
+    return hasOutcome != null && hasOutcome.getAsBoolean();
+  }
+
+  /** Holds all turns back for a transaction. @param call null to end that */
+  void reserve(Call call) {
+    reserved = call;
+    if (call != null) {
+      watchQueued();
+    }
+  }
+
+  /** The call was taken back, and runs again ahead of all that are queued. Call this in a turn. */
+  void runAgain(Call call) {
+    runNext(new QueuedCall(call, Load.NONE, servedMs()));
+  }
+
+  /** Whether a call of this session is queued. */
+  boolean hasCallOf(String session) {
+    return session != null && queuedCalls().anyMatch(waiting -> session.equals(waiting.call.caller().session()));
+  }
+
   /** Runs the task between two turns, ahead of all that are queued. */
   void runNext(Runnable task) {
-    if (turning || pending != null) {
+    if (turning || pending != null || reserved != null) {
       queued = queued == null ? new ArrayDeque<>() : queued;
       queued.addFirst(task);
     } else {
@@ -429,7 +452,8 @@ final class TurnQueue {
 
   /** Whether a call has begun and not ended, or is about to begin in spite of the pause. */
   boolean runsCall() {
-    return pending != null || countOverlapping() > 0 || !isHeld() && queuedCalls().anyMatch(waiting -> waiting.mayPass);
+    return pending != null || reserved != null || countOverlapping() > 0
+        || !isHeld() && queuedCalls().anyMatch(waiting -> waiting.mayPass);
   }
 
   /** A call that passes takes the earlier calls of its session along, so that they stay in order. */
@@ -526,9 +550,10 @@ final class TurnQueue {
 
   /** Null unless the call repeats one whose method has begun, and not finished. */
   Call originalOf(Call repeat) {
-    if (pending != null && repeat.caller().repeatable()
-        && OverlappingCalls.numberOf(repeat).equals(OverlappingCalls.numberOf(pending))) {
-      return pending;
+    Call begun = reserved != null ? reserved : pending;
+    if (begun != null && repeat.caller().repeatable()
+        && OverlappingCalls.numberOf(repeat).equals(OverlappingCalls.numberOf(begun))) {
+      return begun;
     }
     return overlapping == null ? null : overlapping.originalOf(repeat);
   }
@@ -550,6 +575,13 @@ final class TurnQueue {
     }
   }
 
+  /** @param way from the running operation of the object to the call */
+  static Denied cycle(Call call, String way, String object) {
+    return new Denied(call + " was refused because it would wait for ever: " + way + " -> " + object + ". '" + object
+        + "' runs one operation at a time, and the one that led to this call is not finished. Return from it first "
+        + "and call afterwards, or call the method on 'this'");
+  }
+
   static Timeout passedBeforeItRan(Call call) {
     return new Timeout("the deadline of " + call + " passed before it ran");
   }
@@ -569,7 +601,7 @@ final class TurnQueue {
       this.load = load;
       bytes += load.bytes();
       live.host.limits().queuedBytes.add(load);
-      if (call.caller().repeatable() && call.sender() instanceof Sender.Client && !(call instanceof JoinCall)) {
+      if (call.caller().repeatable() && call.sender() instanceof Sender.Client) {
         numbered = numbered == null ? new HashMap<>(4) : numbered;
         numbered.put(OverlappingCalls.numberOf(call), call);
       }
@@ -600,9 +632,7 @@ final class TurnQueue {
     private void refuseCycle() {
       String way = pending == null || hasOutcome.getAsBoolean() ? null : wayFromAwaited();
       if (way != null) {
-        refuse(new Denied(call + " was refused because it would wait for ever: " + way + " -> " + live.name + ". '"
-            + live.name + "' runs one operation at a time, and the one that led to this call is not finished. Return "
-            + "from it first and call afterwards, or call the method on 'this'"));
+        refuse(cycle(call, way, live.name));
       }
     }
 

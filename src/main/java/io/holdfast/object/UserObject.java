@@ -17,6 +17,7 @@ import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.transaction.Drafts;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
 import io.holdfast.value.RefValue;
@@ -130,6 +131,21 @@ public abstract class UserObject<F> extends SharedObject<F> {
   @Override
   protected abstract HoldfastException ran(OperationModel operation);
 
+  /** Whether its changes can wait for the end of a transaction, and be taken back. */
+  protected boolean joinsTransactions() {
+    return false;
+  }
+
+  /** It has become a member of a transaction. From now on {@link #ran} adds to these, and commits nothing. */
+  protected Drafts drafts() {
+    throw new IllegalStateException("'" + objectName() + "' joins no transactions");
+  }
+
+  /** Whether the calls of this operation join it in a transaction. */
+  protected boolean beginsTransaction(OperationModel operation) {
+    return joinsTransactions();
+  }
+
   /** The error for a batch: what such code does cannot be undone. */
   protected abstract BadArguments takesNoBatch(String name);
 
@@ -191,7 +207,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   /** The calls that wait for their turn, the next one first. */
   public final Stream<Queued> queued() {
-    return turn().turns().calls();
+    return Stream.concat(turn().participant().waiting(), turn().turns().calls());
   }
 
   /** The call whose operation begins or ends now. */
@@ -287,9 +303,15 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   /** Lets this thread run the user's code as another operation. @return ends that */
   protected final Runnable enter(String operation) {
+    return enter(operation, null);
+  }
+
+  /** @param joined the same operation, if its calls join it; else null */
+  private Runnable enter(String operation, OperationModel joined) {
     LiveObject live = turn().live();
     Call call = running();
     origin = Origin.of(live.name, live.incarnation, ++operations, call == null ? null : call.origin());
+    origin = joined == null ? origin : turn().participant().begin(call, joined, origin);
     context = new OperationContext(live.host.codeContext(), origin, operation, call);
     return context.enter();
   }
@@ -301,7 +323,7 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   @Override
   protected Object run(OperationModel operation, Arguments arguments) throws Throwable {
-    Runnable leave = enter(operation.name());
+    Runnable leave = enter(operation.name(), beginsTransaction(operation) ? operation : null);
     try {
       return perform(operation, arguments);
     } finally {

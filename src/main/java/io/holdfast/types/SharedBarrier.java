@@ -3,9 +3,11 @@ package io.holdfast.types;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.OutsideTransactions;
 import io.vertx.core.Future;
 
 /** A place where a fixed number of callers wait for each other. */
+@OutsideTransactions
 @SharedType(value = "barrier", python = "Barrier", doc = "A place where a fixed number of parties wait for each other; "
     + "then all go on, and the barrier can be used again. Options: parties, how many; timeout_ms, how long an await "
     + "without a limit of its own may take, null for ever. If a waiting party leaves, because its wait ends, it is "

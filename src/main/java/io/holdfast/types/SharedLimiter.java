@@ -4,9 +4,11 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.OutsideTransactions;
 import io.vertx.core.Future;
 
 /** Limits how often all callers together do something. */
+@OutsideTransactions
 @SharedType(value = "limiter", doc = "Limits how often all callers together do something: however a window of per_ms "
     + "milliseconds is placed, at most limit permits are given in it. Options: limit, 1 to 1,000,000,000, and per_ms, "
     + "1 ms to 30 days. Nobody gives a permit back: it counts for per_ms and up to one hundredth longer, also through "

@@ -1,8 +1,10 @@
 package io.holdfast.types;
 
 import io.holdfast.model.SharedType;
+import io.holdfast.model.marks.OutsideTransactions;
 
 /** A lock that one holder has at a time. */
+@OutsideTransactions
 @SharedType(value = "lock", python = "Lock", doc = "A lock that one holder has at a time; waiting callers get it in "
     + "order of arrival. It is not reentrant: a holder that acquires it again waits for itself. Option: owned. If "
     + "true, the lock belongs to one holder of one session: only that holder can release it, and it is released when "

@@ -4,6 +4,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.OutsideTransactions;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * <p>Readers that read at the same time share one token, so none makes another's stale. Each writer's token is greater
  * than those of all earlier holders.
  */
+@OutsideTransactions
 @SharedType(value = "rwlock", doc = "A lock that many holders can read under at the same time, or one can write under. "
     + "Waiting callers get it in order of arrival: a reader that comes after a waiting writer waits behind it, so "
     + "writers do not starve. It is reentrant and belongs to one holder of one session; it is released when the "

@@ -1,8 +1,10 @@
 package io.holdfast.types;
 
 import io.holdfast.model.SharedType;
+import io.holdfast.model.marks.OutsideTransactions;
 
 /** A number of permits that callers take and give back. */
+@OutsideTransactions
 @SharedType(value = "semaphore", python = "Semaphore", doc = "A number of permits that callers acquire and release. "
     + "Waiting callers are served in order of arrival: one that needs more permits than there are holds up those "
     + "behind it, so it gets them in the end. Options: value, how many permits there are at first; owned. If owned is "

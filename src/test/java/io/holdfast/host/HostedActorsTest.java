@@ -272,17 +272,22 @@ class HostedActorsTest {
   }
 
   @Test
-  void actorsTakeNoPartInBatches() {
+  void actorsTakePartInBatches() {
     for (String other : List.of("a", "z")) { // the first by name runs the batch
       SharedCounter counter = objects.counter(other);
       assertThatThrownBy(() -> await(objects.together(calls -> {
+        calls.of(cart(other)).add("tea", 1);
+        calls.must(calls.of(counter).add(1), "==", 2);
+      }))).hasMessageContaining("the batch changed nothing");
+      assertThat(await(objects.together(calls -> {
         calls.of(counter).add(1);
-        calls.of(cart("42")).add("tea", 1);
-      }))).isInstanceOf(BadArguments.class).hasMessageContaining("'cart/42' is an actor");
-      assertThat(await(counter.get())).isZero();
+        calls.of(cart(other)).add("tea", 1);
+      }))).containsExactly(1L, 1);
     }
-    assertThatThrownBy(() -> await(objects.batch(cart("42"), cart -> cart.add("tea", 1))))
-        .hasMessageContaining("'cart/42' is an actor");
+    assertThat(await(objects.batch(cart("a"), cart -> {
+      cart.add("tea", 1);
+      cart.add("tea", 1);
+    }))).containsExactly(2, 3);
   }
 
   @Test

@@ -42,6 +42,15 @@ public interface ActorCode {
   default void forget() {
   }
 
+  /** False for code in a worker, which reads stored entries by itself, and whose calls have no origin. */
+  default boolean joinsTransactions() {
+    return false;
+  }
+
+  /** The actor has left a transaction. */
+  default void afterTransaction() {
+  }
+
   /** Null unless its class takes listeners. */
   default KeyListeners listeners() {
     return null;

@@ -44,6 +44,17 @@ public interface ActorSite extends ObjectEnvironment {
   /** What is stored. It does not change while an operation runs. */
   ActorData data();
 
+  /** What the calls of a transaction have changed so far, and {@link #data} lacks; null for nothing. */
+  Effects draft();
+
+  /** Whether a transaction holds the actor. */
+  boolean isInTransaction();
+
+  /** The state as the next call finds it; null for none. */
+  default StateSet state() {
+    return draft() == null ? data().state() : draft().stateAfter();
+  }
+
   EntryStore entries();
 
   /** Why no call can run any more; null while they can. */

@@ -34,7 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What one operation of an actor wants to change and send. None of it is a fact before the operation has succeeded, so
- * there is nothing to undo when it fails.
+ * there is nothing to undo when it fails. In a transaction, it begins as a copy of what the earlier calls want.
  */
 @ApiStatus.Internal
 public final class Effects {
@@ -57,8 +57,16 @@ public final class Effects {
 
   private final ActorSite home;
   private final ActorData data;
-  private ActorFact toStore; // null if the state needs no fact
-  private boolean isDeleted;
+  private final boolean continuesDraft;
+  private StateSet found; // as the operation has found the state; null for none, and after a deletion
+  private SortedParts sortedFound;
+  private StateSet toStore; // null if the state needs no fact
+  private SortedParts sortedToStore;
+  private boolean isDeleted; // what is stored
+  private boolean deletesNow; // this operation has asked for that
+  private boolean isTouched; // by this operation
+  private EntryEffects earlierEntries; // null unless an earlier call could use some
+  private Outgoing reserved; // null unless the host will add a message
   private EntryEffects entries; // null unless the operation may use some
   private List<ActorFact> ofEntries; // null until they are needed
   private final List<Outgoing> messages = new ArrayList<>(0);
@@ -69,17 +77,52 @@ public final class Effects {
   public Effects(ActorSite home) {
     this.home = home;
     data = home.data();
+    Effects earlier = home.draft();
+    continuesDraft = earlier != null;
+    found = home.state();
+    sortedFound = earlier == null ? data.sorted() : earlier.toStore != null ? earlier.sortedToStore
+        : earlier.sortedFound;
+    if (earlier != null) {
+      toStore = earlier.toStore;
+      sortedToStore = earlier.sortedToStore;
+      isDeleted = earlier.isDeleted;
+      earlierEntries = earlier.entries != null ? earlier.entries : earlier.earlierEntries;
+      earlier.messages.forEach(message -> messages.add(message.copy()));
+      endedTasks = new LinkedHashMap<>(earlier.endedTasks);
+      reminders = new LinkedHashMap<>(earlier.reminders);
+    }
+  }
+
+  /** The state that the operation begins with; null for none. */
+  public StateSet state() {
+    return found;
+  }
+
+  public SortedParts sorted() {
+    return sortedFound;
+  }
+
+  StateSet stateAfter() {
+    return toStore != null ? toStore : found;
+  }
+
+  /** Whether this operation has made any of these {@link #facts}. */
+  public boolean changes(List<ActorFact> facts) {
+    return continuesDraft ? isTouched || entries != null && entries.isTouched() : !facts.isEmpty();
   }
 
   // ---------------------------------------------------------------- what the actor does
 
   public void store(StateSet state, SortedParts sorted) {
-    toStore = state.with(sorted);
+    toStore = state;
+    sortedToStore = sorted;
+    isTouched = true;
   }
 
   /** Call this before anything else is done. */
   public void mayUse(EntryEffects own) {
     entries = own;
+    own.continueFrom(earlierEntries, isDeleted);
   }
 
   /** Null unless it {@link #mayUse} some. */
@@ -96,6 +139,11 @@ public final class Effects {
 
   public void delete() {
     isDeleted = true;
+    deletesNow = true;
+    isTouched = true;
+    found = null;
+    toStore = null;
+    earlierEntries = null;
     reminders = Collections.emptyMap();
     messages.forEach(Outgoing::drop);
     if (entries != null) {
@@ -121,6 +169,7 @@ public final class Effects {
     Arguments.of(call.args());
     Outgoing outgoing = new Outgoing(message(call, toActor, MOST_CALL_BYTES));
     messages.add(outgoing);
+    isTouched = true;
     return outgoing;
   }
 
@@ -150,6 +199,7 @@ public final class Effects {
       messages.removeIf(outgoing -> outgoing.name().equals(name));
     }
     endedTasks = endedTasks.isEmpty() ? new LinkedHashMap<>() : endedTasks;
+    isTouched = true;
     endedTasks.merge(name, isCancelled, Boolean::logicalOr);
   }
 
@@ -162,7 +212,7 @@ public final class Effects {
   public void reserveFor(ObjectCall change) {
     try {
       if (change != null) {
-        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES)));
+        reserved = new Outgoing(message(change, false, MOST_CHANGE_BYTES));
       }
     } catch (TooLarge e) {
       throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
@@ -191,6 +241,7 @@ public final class Effects {
   private void setReminder(String name, ReminderSet next) {
     reminders = reminders.isEmpty() ? new LinkedHashMap<>(4) : reminders;
     reminders.put(name, next);
+    isTouched = true;
   }
 
   /** Null if there is none. */
@@ -241,17 +292,18 @@ public final class Effects {
   // ---------------------------------------------------------------- what becomes of it
 
   public boolean deletes() {
-    return isDeleted;
+    return deletesNow;
   }
 
   public boolean hasNoState() {
-    return isDeleted || data.state() == null;
+    return found == null;
   }
 
   /** The state says for the entries, too, that the actor exists, and which class is too old for it. */
   public boolean needsStateForEntries() {
-    ofEntries = ofEntries != null ? ofEntries : entries == null ? List.of() : entries.facts();
-    return !ofEntries.isEmpty() && (hasNoState() || data.state().version() != entries.version());
+    EntryEffects latest = entries != null ? entries : earlierEntries;
+    ofEntries = ofEntries != null ? ofEntries : latest == null ? List.of() : latest.facts();
+    return !ofEntries.isEmpty() && (hasNoState() || found.version() != latest.version());
   }
 
   /** The messages among them have no numbers yet. Throws if there would be too many reminders or entries. */
@@ -264,7 +316,7 @@ public final class Effects {
     if (needsState && toStore == null) {
       throw new BadArguments("changed entries need a stored state of the same version; correct the worker");
     } else if (toStore != null) {
-      facts.add(toStore);
+      facts.add(toStore.with(sortedToStore));
     }
     ofEntries.forEach(facts::add);
     int count = isDeleted ? 0 : data.reminders().size();
@@ -306,21 +358,23 @@ public final class Effects {
    * @throws TooLarge if an empty outbox would have no room for the messages
    */
   public boolean hasRoomInOutbox(ActorData.Load others, int times) {
-    long bytes = 0;
+    long bytes = reserved == null ? 0 : reserved.bytes();
+    int count = messages.size() + (reserved == null ? 0 : 1);
     for (Outgoing message : messages) {
       bytes += message.bytes();
     }
-    if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
-      throw new TooLarge("an operation of '" + home.name() + "' has sent " + messages.size() + " messages of " + bytes
+    if (count > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
+      throw new TooLarge("an operation of '" + home.name() + "' has sent " + count + " messages of " + bytes
           + " bytes, and its outbox takes " + OUTBOX_LIMIT + "; send the rest in a later operation");
     }
-    return messages.isEmpty() || others.count() + messages.size() <= times * MOST_MESSAGES
+    return count == 0 || others.count() + count <= times * MOST_MESSAGES
         && others.bytes() + bytes <= (long) times * MOST_OUTBOX_BYTES;
   }
 
   /** What has failed is always kept, so the limit applies to what could fail next. */
   public void requireRoomForFailures() {
     if ((data.failed().size() >= MOST_MESSAGES || data.failedBytes() >= MOST_OUTBOX_BYTES) && (!messages.isEmpty()
+        || reserved != null
         || reminders.values().stream().anyMatch(set -> set != null && !data.reminders().containsKey(set.name())))) {
       throw new TooLarge("'" + home.name() + "' keeps " + data.failed().size() + " failed messages. From "
           + OUTBOX_LIMIT + " on, it cannot send or add a reminder, so the call had no effect; retry or discard them "

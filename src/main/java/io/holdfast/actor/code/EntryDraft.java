@@ -35,6 +35,8 @@ public final class EntryDraft {
     /** Null unless the operation has changed it. */
     private byte[] written;
     private Value value; // of what is written
+    /** What was written before a downgrade has replaced it; else null. */
+    byte[] beforeDowngrade;
     /** The object that the user's code has put, or has read and could change in place; else null. */
     Object given;
     /** As that was read; null if it was put. */
@@ -78,6 +80,20 @@ public final class EntryDraft {
     hasTextKeys = stored == null ? null : stored.textKeys();
   }
 
+  /** For the next call of a transaction. It has the changes, but none of the objects of the user's code. */
+  EntryDraft copy() {
+    EntryDraft copy = new EntryDraft(name, stored, isCleared);
+    copy.form = form;
+    copy.hasTextKeys = hasTextKeys;
+    for (Slot slot : changed.values()) {
+      Slot same = copy.slot(slot.key);
+      same.storedBytes = slot.storedBytes;
+      copy.write(same, slot.value, slot.written);
+      same.beforeDowngrade = slot.beforeDowngrade;
+    }
+    return copy;
+  }
+
   /** @throws Unavailable unless all keys are text, or none */
   void requireKeys(boolean areText, String actor) {
     if (hasTextKeys != null && hasTextKeys != areText) {
@@ -117,6 +133,7 @@ public final class EntryDraft {
     changedBytes += weigh(slot.key, written) - weigh(slot.key, slot.written);
     slot.written = written;
     slot.value = value;
+    slot.beforeDowngrade = null;
     moreEntries += slot.moreEntries();
     if (changed.put(slot.key, slot) == null && slot.storedBytes == UNKNOWN && stored != null) {
       unknown.add(slot);

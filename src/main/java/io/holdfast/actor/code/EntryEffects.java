@@ -59,6 +59,7 @@ public final class EntryEffects {
   private final Map<String, EntryDraft> drafts = new TreeMap<>(); // this and the rest: guarded by this
   private long storedVersion; // that of the class, unless it downgrades
   private boolean isDeleted;
+  private boolean isTouched; // by this operation
   private boolean isSettled;
   private RuntimeException refusal; // of a change. Vert.x swallows what a handler of onSuccess throws
   private int unanswered; // reads
@@ -73,6 +74,27 @@ public final class EntryEffects {
     storedVersion = version;
     this.onlyReads = onlyReads;
     store = home.entries();
+  }
+
+  /** Begins with the changes of the earlier calls of a transaction. @param earlier null if they have none */
+  synchronized void continueFrom(EntryEffects earlier, boolean wasDeleted) {
+    isDeleted = wasDeleted;
+    if (earlier != null) {
+      earlier.drafts.forEach((name, draft) -> drafts.put(name, draft.copy()));
+    }
+  }
+
+  synchronized boolean isTouched() {
+    return isTouched;
+  }
+
+  /** The object for a key that was used; null if there is none. An earlier call may have put it. */
+  private Object given(EntryDraft draft, Slot slot) {
+    if (slot.given == null && slot.written() != null && !slot.isRemoved()) {
+      slot.given = read(draft, slot.key, slot.beforeDowngrade != null ? slot.beforeDowngrade : slot.written());
+      slot.read = slot.beforeDowngrade != null ? slot.beforeDowngrade : slot.written();
+    }
+    return slot.given;
   }
 
   /** The version in which the changes are stored. */
@@ -172,6 +194,7 @@ public final class EntryEffects {
     }
     Slot slot = draft.slot(key);
     draft.write(slot, value, written);
+    isTouched = true;
     return slot;
   }
 
@@ -189,6 +212,7 @@ public final class EntryEffects {
   }
 
   public synchronized void clear(String name) {
+    isTouched = true;
     drafts.put(draft(name).name, new EntryDraft(name, null, stored(name) != null));
   }
 
@@ -209,7 +233,7 @@ public final class EntryEffects {
     for (int i = 0; i < values.length; i++) {
       byte[] key = form.key(keys.get(i));
       Slot slot = draft.used(key);
-      values[i] = slot == null ? null : slot.given;
+      values[i] = slot == null ? null : given(draft, slot);
       if (values[i] == null && draft.stored != null && (slot == null || !slot.isRemoved())) {
         unseen.put(i, key);
       }
@@ -241,7 +265,7 @@ public final class EntryEffects {
     Asked asked = new Asked(range, descending, limit, MOST_BYTES);
     List<Map.Entry<byte[], byte[]>> own = draft.changesIn(asked);
     Map<byte[], Object> put = new IdentityHashMap<>();
-    own.forEach(change -> put.put(change.getKey(), draft.used(change.getKey()).given));
+    own.forEach(change -> put.put(change.getKey(), given(draft, draft.used(change.getKey()))));
     return later(draft.stored == null ? Future.succeededFuture(EntryScan.read(asked, List.of(own.iterator())))
         : store.scan(space(draft), asked, own), found -> {
           if (found.bytes() > MOST_BYTES) {
@@ -400,8 +424,12 @@ public final class EntryEffects {
   public synchronized void downgrade(long earlier, BiFunction<EntryForm, Object, Value> convert) {
     storedVersion = earlier;
     for (EntryDraft draft : drafts.values()) {
-      draft.slots().stream().filter(slot -> slot.written() != null && !slot.isRemoved())
-          .forEach(slot -> write(draft, slot.key, convert.apply(draft.form, slot.given)));
+      for (Slot slot : draft.slots()) {
+        byte[] before = slot.written();
+        if (before != null && !slot.isRemoved() && slot.beforeDowngrade == null) {
+          write(draft, slot.key, convert.apply(draft.form, given(draft, slot))).beforeDowngrade = before;
+        }
+      }
     }
   }
 

@@ -32,6 +32,16 @@ public final class Outgoing {
     this.message = message;
   }
 
+  Outgoing copy() {
+    Outgoing copy = new Outgoing(message);
+    copy.then = then;
+    copy.orElse = orElse;
+    copy.terms = terms;
+    copy.name = name;
+    copy.isDropped = isDropped;
+    return copy;
+  }
+
   public void then(Continuation next) {
     then = checked("then", then, next);
   }

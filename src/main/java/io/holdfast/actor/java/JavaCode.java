@@ -65,11 +65,12 @@ final class JavaCode implements ActorCode, ActorScope {
     assert open == null : home.clock().defect("two operations of '" + home.name() + "' overlap");
     OperationModel operation = activation.operation();
     Actor<?> actor = instance(operation == null ? Refusal.HANDLER : operation.name());
-    StateSet stored = home.data().state();
+    StateSet stored = activation.effects().state();
     Written last = loaded;
     loaded = null;
     Written state = last == null ? null : form.forNext(last, stored != null && stored.version() == form.version());
-    OperationScope scope = new OperationScope(home, activation, form, state == null ? load(actor, stored) : state);
+    OperationScope scope = new OperationScope(home, activation, form,
+        state == null ? load(actor, stored, activation.effects().sorted()) : state);
     instances.fields().remember(actor);
     open = scope;
     return new JavaTurn(actor, activation);
@@ -81,13 +82,13 @@ final class JavaCode implements ActorCode, ActorScope {
     return actor;
   }
 
-  private Written load(Actor<?> actor, StateSet stored) {
+  private Written load(Actor<?> actor, StateSet stored, SortedParts sorted) {
     if (stored == null) {
       Object initial = ActorAccess.initial(actor);
       return form.writeFirst(() -> initial);
     }
     try {
-      Written state = read(actor, stored, home.data().sorted());
+      Written state = read(actor, stored, sorted);
       requireDeclared(actor);
       return state;
     } catch (HoldfastException unfit) {
@@ -172,6 +173,11 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   @Override
+  public boolean joinsTransactions() {
+    return true;
+  }
+
+  @Override
   public boolean keepsTime() {
     return false;
   }
@@ -221,6 +227,7 @@ final class JavaCode implements ActorCode, ActorScope {
       } catch (Throwable failure) {
         throw UnfitCalls.errorOf(failure, home, activation, this::arguments);
       }
+      activation.origin().returned(returned);
       Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
           () -> type + "." + operation.method().getName() + " has returned null; return a Future"),
           home::runAfterCallbacks);

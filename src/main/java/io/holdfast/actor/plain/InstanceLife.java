@@ -188,7 +188,7 @@ final class InstanceLife implements KeyScope {
 
   /** Returns null if the key has no state. */
   static DictValue storedAt(ActorSite home) {
-    StateSet stored = home.data().state();
+    StateSet stored = home.state();
     return stored == null ? null : stored.state();
   }
 

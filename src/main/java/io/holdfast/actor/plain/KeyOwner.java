@@ -38,6 +38,11 @@ final class KeyOwner implements ReferenceOwner {
   }
 
   @Override
+  public boolean isInTransaction() {
+    return code.home.isInTransaction();
+  }
+
+  @Override
   public void afterTurns(Runnable body) {
     throw new IllegalStateException("the events of a key wait for their call, and not for a further turn");
   }

@@ -50,7 +50,7 @@ final class PerKeyCode implements ActorCode {
   }
 
   boolean isInCall() {
-    return life.turn != null;
+    return life.turn != null || home.isInTransaction();
   }
 
   @Override
@@ -171,6 +171,19 @@ final class PerKeyCode implements ActorCode {
       listeners.end(home.whyEnded());
     }
     life.retire(true);
+  }
+
+  @Override
+  public boolean joinsTransactions() {
+    return true;
+  }
+
+  @Override
+  public void afterTransaction() {
+    type.fullKeys.measure(home);
+    if (listeners != null) {
+      listeners.afterTransaction();
+    }
   }
 
   @Override

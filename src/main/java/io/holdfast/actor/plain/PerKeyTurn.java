@@ -54,7 +54,7 @@ final class PerKeyTurn implements CodeTurn {
     this.life = life;
     this.activation = activation;
     operation = activation.operation();
-    stored = code.home.data().state();
+    stored = activation.effects().state();
     KeyListeners listeners = code.listeners();
     scope = operation == null || listeners == null && !operation.plain().takesReferences() ? life.scope
         : new ProxyScope(code.type, code.home.name(), life::target, activation.call(),
@@ -92,7 +92,7 @@ final class PerKeyTurn implements CodeTurn {
     open = new EffectScope(code.home, activation);
     Future<?> returned;
     try {
-      Object result = operation.run(target, arguments(), scope);
+      Object result = activation.origin().returned(operation.run(target, arguments(), scope));
       returned = result instanceof Future<?> later ? life.afterCallbacks(later) : Future.succeededFuture(result);
     } catch (Throwable thrown) {
       returned = Future.failedFuture(scope.apply(() ->

@@ -24,6 +24,8 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Failures;
+import io.holdfast.object.transaction.Drafts;
+import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Takes an actor through the phases of one operation after the other. If the operation's code succeeds, its effects are
@@ -62,6 +65,7 @@ final class ActorObject extends FactObject {
   private final LoadedActor home;
   private OperationPhase phase = IDLE;
   private KeyedCall keyed; // the latest call with an idempotency key, until its operation has ended
+  private ActorDrafts drafts; // null unless a transaction holds the actor
 
   ActorObject(LoadedActor home) {
     this.home = home;
@@ -97,7 +101,7 @@ final class ActorObject extends FactObject {
       throw IdempotencyKey.refusalOf(call);
     }
     keyed = new KeyedCall(home, call, operation);
-    return keyed.lookUp();
+    return keyed.lookUp(drafts == null ? Stream.empty() : drafts.answers());
   }
 
   @Override
@@ -153,7 +157,7 @@ final class ActorObject extends FactObject {
     } else if (call instanceof ReportCall) {
       return Cause.MESSAGE;
     }
-    return call instanceof ReminderCall ? Cause.REMINDER : call instanceof AskCall ? Cause.QUESTION : Cause.CLIENT;
+    return call instanceof ReminderCall ? Cause.REMINDER : AskCall.isOne(call) ? Cause.QUESTION : Cause.CLIENT;
   }
 
   @Override
@@ -177,22 +181,58 @@ final class ActorObject extends FactObject {
     KeyedCall keeping = keyed != null && keyed.call == operation.call && keyed.keepsAnswer() ? keyed : null;
     keyed = null;
     try {
-      if (failure == null) {
-        new Commit(home, operation.call, operation.activation.trace())
-            .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result(), keeping);
-      } else if (keeping != null && KeyedCall.isKept(failure) && !operation.turn.leavesKeyFree(failure)) {
-        new Commit(home, operation.call, null)
-            .add(List.of(keeping.failed(failure, operation.turn.suspectedCode(failure))));
+      Commit.Change change = failure != null ? null : new Commit(home, operation.call, null)
+          .check(operation.activation, operation.turn.facts(result.result()), result.result(), keeping);
+      if (drafts != null && failure == null) {
+        drafts.add(operation.call, change);
+      } else if (change != null) {
+        Commit.of(home, change, change.answer() == null ? List.of() : List.of(change.answer()));
       }
     } catch (HoldfastException refused) {
       failure = refused;
+      keeping = null;
     } finally {
       operation.turn.end(failure == null);
     }
-    if (failure != null && !(failure instanceof Unavailable) && operation.call instanceof ReminderCall reminder) {
-      new Settlement(home, reminder, operation.activation.trace()).reminderFailed(reminder, failure);
+    KeyedCall unanswered = keeping;
+    if (drafts == null && failure != null) {
+      failed(operation, unanswered, failure);
+    } else if (drafts != null && !(operation.call instanceof InnerCall)) {
+      drafts.whenOutermostFails(why -> failed(operation, unanswered, why));
     }
     return failure;
+  }
+
+  /** Stores what follows from an operation that had no effect. @param keeping null unless its answer may be kept */
+  private void failed(RunningOperation operation, KeyedCall keeping, HoldfastException failure) {
+    if (keeping != null && KeyedCall.isKept(failure) && !operation.turn.leavesKeyFree(failure)) {
+      new Commit(home, operation.call, null)
+          .add(List.of(keeping.failed(failure, operation.turn.suspectedCode(failure))));
+    }
+    if (!(failure instanceof Unavailable) && operation.call instanceof ReminderCall reminder) {
+      new Settlement(home, reminder, operation.activation.trace()).reminderFailed(reminder, failure);
+    }
+  }
+
+  @Override
+  protected boolean joinsTransactions() {
+    return home.code() == null || home.code().joinsTransactions();
+  }
+
+  @Override
+  protected boolean beginsTransaction(OperationModel operation) {
+    return joinsTransactions() && operation != StateEdit.operation(operation.name());
+  }
+
+  @Override
+  protected Drafts drafts() {
+    drafts = new ActorDrafts(home, () -> drafts = null);
+    return drafts;
+  }
+
+  /** See {@link LoadedActor#draft}. */
+  Effects draft() {
+    return drafts == null ? null : drafts.latest();
   }
 
   private HoldfastException finish(Mending mending) {

@@ -17,7 +17,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.objects.OnDemandNames;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Dropped;
@@ -32,7 +31,6 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
-import io.holdfast.object.batch.JointTurn;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.loop.WallClockWatch;
@@ -147,6 +145,12 @@ public final class ActorShard {
     }
   }
 
+  /** Completes when the journal has the records of the transactions whose facts these actors have already. */
+  Future<?> afterCommits() {
+    return Future.all(loaded.values().stream().filter(LoadedActor::isInTransaction)
+        .map(actor -> actor.runtime.lastKept()).toList());
+  }
+
   // ---------------------------------------------------------------- calls
 
   void call(Call call) {
@@ -233,8 +237,7 @@ public final class ActorShard {
 
   /** Messages and reminders need not wait here, because the host tries them again. */
   private static boolean awaitsClass(Call call, LoadedActor actor) {
-    return lacksClass(call, actor) && !ActorObject.causeOf(call).isTriedAgain()
-        && !call.operation().equals(JointTurn.OPERATION);
+    return lacksClass(call, actor) && !ActorObject.causeOf(call).isTriedAgain();
   }
 
   private static boolean lacksClass(Call call, LoadedActor actor) {
@@ -252,9 +255,7 @@ public final class ActorShard {
     boolean isOfActor = ActorObject.causeOf(call).isTriedAgain();
     OperationModel common = commonOperation(call, actor);
     Caller caller = call.caller();
-    if (call.operation().equals(JointTurn.OPERATION)) {
-      throw OnDemandNames.refusalOfBatch(actor.name());
-    } else if (call.operation().equals("expire_after")) {
+    if (call.operation().equals("expire_after")) {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
     } else if (lacksClass(call, actor)) {
@@ -262,7 +263,7 @@ public final class ActorShard {
     } else if (!isOfActor && isInternal(call, actor) && common == null) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
-    } else if (common != null && !common.reads() && call instanceof AskCall) {
+    } else if (common != null && !common.reads() && AskCall.isOne(call)) {
       throw Routes.refusalOfRead(call.data());
     } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
         && table.host.sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed

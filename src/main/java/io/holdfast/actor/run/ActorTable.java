@@ -37,6 +37,8 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.CallFrame;
+import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.ActorDelays.Delay;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
@@ -205,7 +207,7 @@ public final class ActorTable implements ServedTable {
     RunningOperation blocked = onlyLooks(call) ? blocked(call.target().name()) : null;
     if (blocked != null && call.guard() == null && isOpen()) {
       blocked.answerBlocked(call);
-    } else if (call instanceof AskCall) {
+    } else if (call instanceof AskCall || call instanceof InnerCall inner && !inner.isOfBatch()) {
       shard.loop.resume(() -> shard.call(call));
     } else {
       shard.loop.run(() -> shard.call(call));
@@ -237,7 +239,12 @@ public final class ActorTable implements ServedTable {
       return host.read(question);
     }
     AskCall call = new AskCall(question);
-    call(call);
+    CallFrame asker = CallFrame.thatMade(call);
+    if (asker != null) {
+      asker.take(call, this::call);
+    } else {
+      call(call);
+    }
     return call.answer();
   }
 
@@ -613,6 +620,11 @@ public final class ActorTable implements ServedTable {
     return onEachShard(shard -> { });
   }
 
+  /** Completes when the journal has the record of each change that the actors or their file have now. */
+  private Future<?> afterRunningCommits() {
+    return Future.all(shards.stream().map(shard -> on(shard, shard::afterCommits).compose(kept -> kept)).toList());
+  }
+
   private Future<?> onEachShard(Consumer<ActorShard> task) {
     return Future.join(shards.stream().map(shard -> on(shard, () -> {
       task.accept(shard);
@@ -658,7 +670,7 @@ public final class ActorTable implements ServedTable {
         .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
     // A turn whose entries were read may still run. The snapshot waits for its record only if the journal has that.
     return () -> all.next().compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
-        .compose(one -> one.isEmpty() ? afterRunningTurns().map(one) : Future.succeededFuture(one)).map(actor -> {
+        .compose(one -> one.isEmpty() ? afterRunningCommits().map(one) : Future.succeededFuture(one)).map(actor -> {
           requireOpen(); // else some may have been left out
           return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat))
               .map(state -> EntryFacts.withEntries(state, file.entries()));
@@ -673,7 +685,8 @@ public final class ActorTable implements ServedTable {
       return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
     }), (checkpoint, holder) -> {
       ActorCheckpoint.write(file, checkpoint, holder);
-      return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
+      // The file may have the entries of a turn that still runs.
+      return afterRunningCommits().compose(kept -> onEachShard(shard -> requireOpen()));
     });
   }
 

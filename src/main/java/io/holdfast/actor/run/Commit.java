@@ -38,6 +38,7 @@ import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Checks the facts of one turn of an actor, and commits them with all that follows from them. Use it in that turn. */
 final class Commit {
@@ -58,33 +59,41 @@ final class Commit {
   }
 
   /**
-   * Commits all facts, or throws a {@link HoldfastException} and commits none. So does the next.
+   * Checks what an operation wants, with the earlier calls of its transaction. Throws a {@link HoldfastException} if it
+   * must have no effect.
    *
    * @param keyed null unless the result is kept for an idempotency key
+   * @return null if there is nothing to commit
    */
-  void ofOperation(Activation activation, List<ActorFact> facts, Object result, KeyedCall keyed) {
-    if (facts.isEmpty() && keyed == null) {
-      return;
+  Change check(Activation activation, List<ActorFact> facts, Object result, KeyedCall keyed) {
+    boolean changes = activation.effects().changes(facts);
+    if (!changes && keyed == null) {
+      return null;
     } else if (activation.onlyReads()) {
       throw activation.cause() == Cause.QUESTION ? Routes.refusalOfRead(call.data()) : new Failed("TypeError", call
           + (home.actorClass().isPerKey() ? " is declared as reading" : " is marked reads = true")
           + ", but has changed or sent something, so it had no effect; remove the mark");
     }
     Value answer = receivable(activation.operation(), result);
-    if (!facts.isEmpty()) {
+    if (changes) {
       check(activation.effects(), facts, activation.cause());
     }
-    operation = activation.operation().name();
-    if (keyed == null) {
-      ofCode(facts);
-    } else {
-      List<ActorFact> all = new ArrayList<>(facts.size() + 1);
-      facts.forEach(all::add);
-      all.add(keyed.succeeded(answer));
-      ofCode(all);
-    }
+    return new Change(activation, facts, keyed == null ? null : keyed.succeeded(answer));
   }
 
+  /** @param answer null unless it is kept for an idempotency key */
+  record Change(Activation activation, List<ActorFact> facts, KeyedCall.Kept answer) {
+  }
+
+  /** Commits a checked change, with the answers of its transaction. */
+  static void of(LoadedActor home, Change change, List<KeyedCall.Kept> answers) {
+    Commit commit = new Commit(home, change.activation.call(), change.activation.trace());
+    commit.operation = change.activation.operation().name();
+    commit.ofCode(answers.isEmpty() ? change.facts
+        : Stream.concat(change.facts.stream(), answers.stream().map(KeyedCall.Kept::fact)).toList());
+  }
+
+  /** Commits all facts, or throws a {@link HoldfastException} and commits none. */
   void ofMending(List<ActorFact> facts) {
     Effects wanted = new Effects(home);
     if (facts.get(0) instanceof Deleted) {

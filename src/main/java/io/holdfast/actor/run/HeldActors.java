@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
+import io.holdfast.object.transaction.InnerCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,8 +41,8 @@ final class HeldActors {
       return !begin(call);
     }
     HeldActor actor = held.isEmpty() ? null : held.get(call.target().name());
-    if (actor == null || call instanceof AskCall || call.operation().equals(StateCalls.UNDO)
-        || shard.table.onlyLooks(call)) {
+    if (actor == null || call instanceof AskCall || call instanceof InnerCall
+        || call.operation().equals(StateCalls.UNDO) || shard.table.onlyLooks(call)) {
       return false;
     } else if (waiting == MOST_CALLS || shard.table.refusalOfGrowth() != null) {
       release(call.target().name());

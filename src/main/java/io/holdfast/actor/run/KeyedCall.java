@@ -52,7 +52,11 @@ final class KeyedCall {
   }
 
   /** Gives the first answer, or else nothing when there is room to keep this one. Completes on any thread. */
-  Future<Optional<Replay>> lookUp() {
+  Future<Optional<Replay>> lookUp(Stream<Kept> ofTransaction) {
+    Optional<Kept> drafted = ofTransaction.filter(each -> each.call.id.equals(id)).findAny();
+    if (drafted.isPresent()) {
+      return replay(drafted.get().answer);
+    }
     long wallMs = home.clock().wallMs();
     return home.data().answers().find(id, wallMs, home.incarnation(), home.entries())
         .compose(own -> own.isPresent() ? Future.succeededFuture(own)
@@ -112,17 +116,24 @@ final class KeyedCall {
     return !reads;
   }
 
-  /**
-   * Returns the fact that keeps the result.
-   *
-   * @throws HoldfastException if it is too large
-   */
-  ActorFact succeeded(Value result) {
-    try {
-      return fact(new FirstAnswer(fingerprint, result, null));
-    } catch (TooLarge inBothForms) {
-      return fact(new FirstAnswer(fingerprint, ShownResults.whole(result), null));
+  /** An answer that is about to be kept. Its fact depends on the actor's facts before it. */
+  record Kept(KeyedCall call, FirstAnswer answer, Value stored) {
+    ActorFact fact() {
+      return call.fact(stored);
     }
+  }
+
+  /** @throws HoldfastException if the result is too large to keep */
+  Kept succeeded(Value result) {
+    try {
+      return kept(new FirstAnswer(fingerprint, result, null));
+    } catch (TooLarge inBothForms) {
+      return kept(new FirstAnswer(fingerprint, ShownResults.whole(result), null));
+    }
+  }
+
+  private Kept kept(FirstAnswer answer) {
+    return new Kept(this, answer, answer.storable());
   }
 
   /** Whether the error is the operation's own answer. Other errors may pass, so a repeat runs the operation again. */
@@ -132,11 +143,11 @@ final class KeyedCall {
 
   /** Returns the fact that keeps the error. */
   ActorFact failed(HoldfastException failure, Optional<Long> suspectedCode) {
-    return fact(new FirstAnswer(fingerprint, null, failure, suspectedCode));
+    return fact(new FirstAnswer(fingerprint, null, failure, suspectedCode).storable());
   }
 
-  private ActorFact fact(FirstAnswer answer) {
-    return home.data().answers().keep(id, answer.storable(), home.clock().wallMs(),
+  private ActorFact fact(Value answer) {
+    return home.data().answers().keep(id, answer, home.clock().wallMs(),
         home.limits().getIdempotencyMs(), home.runtime.factNumber());
   }
 }

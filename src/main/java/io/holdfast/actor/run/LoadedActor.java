@@ -6,6 +6,7 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.OutboxOwner;
 import io.holdfast.actor.outbox.Outboxes;
@@ -254,6 +255,16 @@ public final class LoadedActor implements ActorSite {
   @Override
   public ActorData data() {
     return object.data();
+  }
+
+  @Override
+  public Effects draft() {
+    return object.draft();
+  }
+
+  @Override
+  public boolean isInTransaction() {
+    return runtime.isInTransaction();
   }
 
   @Override

@@ -46,6 +46,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
@@ -116,10 +117,27 @@ public final class CallMaker {
   public Future<Object> call(Reference reference, String type, String operation, Arguments arguments,
       PassedReferences passed, Caller holder, CallTerms terms, Wait wait, boolean persists,
       Function<Value, ?> converter) {
-    Promise<Object> promise = promise(terms);
+    Promise<Object> answer = promise(terms);
+    Origin origin = origin(reference.name(), operation, terms, answer);
+    call(reference, type, operation, arguments, passed, holder, terms, wait, persists, converter, origin,
+        promiseIn(origin, answer));
+    return answer.future();
+  }
+
+  /** Sends a batch over several objects that {@link #together} has begun. */
+  public Future<Object> sendBatch(Reference host, Value calls, PassedReferences passed, Caller holder, CallTerms terms,
+      Function<Value, ?> converter, Origin origin) {
+    Promise<Object> answer = promise(terms);
+    call(host, "host", "batch", Arguments.positional(calls), passed, holder, terms, Wait.none(), false, converter,
+        origin, answer);
+    return answer.future();
+  }
+
+  private void call(Reference reference, String type, String operation, Arguments arguments, PassedReferences passed,
+      Caller holder, CallTerms terms, Wait wait, boolean persists, Function<Value, ?> converter, Origin origin,
+      Promise<Object> promise) {
     long deadline = deadline(terms, wait);
     TraceContext trace = trace(type, operation, promise);
-    Origin origin = Origin.current();
     Unavailable starving = persists ? null : SpareWorkers.beforeCall(reference.name(), promise.future());
     if (starving != null) {
       promise.fail(starving);
@@ -129,7 +147,30 @@ public final class CallMaker {
     inOrder(keyOf(reference), reference.held(), arguments, passed, deadline, promise, memory,
         complete -> begin(new CallRequest(reference, reference.begin(), operation, complete, !wait.isNone(), persists,
             holder, terms, deadline, converter, origin, trace, promise, memory)));
-    return promise.future();
+  }
+
+  /** The origin of a call that is being made; null for none. If the call may join a transaction, that awaits it. */
+  public Origin origin(String object, String operation, CallTerms terms, Promise<Object> answer) {
+    Origin origin = Origin.current();
+    if (origin == null || origin.scope() == null) {
+      return origin;
+    }
+    ContextInternal context = callersContext();
+    if (context == null || !path.isLocal() || object.isEmpty() && !operation.equals("batch")) {
+      return origin.in(null);
+    }
+    Origin.Expected expected = origin.scope().expect(answer, terms.onContext() ? context : null);
+    return expected == null ? origin : origin.in(expected);
+  }
+
+  /** The promise that such a call completes, so that the answer is completed. */
+  public static Promise<Object> promiseIn(Origin origin, Promise<Object> answer) {
+    if (origin == null || !(origin.scope() instanceof Origin.Expected expected)) {
+      return answer;
+    }
+    Promise<Object> own = Promise.promise();
+    own.future().onComplete(expected::answered);
+    return own;
   }
 
   private static Object keyOf(Reference reference) {
@@ -139,9 +180,10 @@ public final class CallMaker {
   /**
    * Runs a batch over these objects. No later call of one of them overtakes it.
    *
-   * @param batch sends it on the given terms
+   * @param batch sends it on the given terms. It may run on another thread, so it gets the origin, too
    */
-  public Future<Object> together(List<Reference> objects, CallTerms terms, Function<CallTerms, Future<Object>> batch) {
+  public Future<Object> together(List<Reference> objects, CallTerms terms,
+      BiFunction<CallTerms, Origin, Future<Object>> batch) {
     Set<Object> keys = new HashSet<>();
     for (Reference object : objects) {
       keys.add(keyOf(object));
@@ -152,15 +194,16 @@ public final class CallMaker {
     keys.removeIf(key -> key instanceof Reference host && host.found().succeeded()
         && host.found().result().name().isEmpty() || key.equals("")); // the batch itself is a call of the host
     Promise<Object> answer = promise(terms);
+    Origin origin = origin("", "batch", terms, answer);
     boolean waits = keys.stream().anyMatch(key -> batches.lineOf(key) != null);
     long deadline = deadline(terms, Wait.none());
     batches.run(keys, () -> {
       long sentMs = nowMs();
-      return !waits || deadline == Call.NO_DEADLINE ? batch.apply(terms.offContext())
-          : sentMs < deadline ? batch.apply(terms.offContext().withTimeout(deadline - sentMs))
+      return !waits || deadline == Call.NO_DEADLINE ? batch.apply(terms.offContext(), origin)
+          : sentMs < deadline ? batch.apply(terms.offContext().withTimeout(deadline - sentMs), origin)
           : Future.failedFuture(new Timeout("the deadline of the batch passed before it was sent: the host has not "
               + "answered an earlier batch of one of its objects"));
-    }).onComplete(answer);
+    }).onComplete(promiseIn(origin, answer));
     return answer.future();
   }
 

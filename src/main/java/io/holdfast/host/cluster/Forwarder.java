@@ -20,6 +20,7 @@ import io.holdfast.journal.write.ReplicatedLog.Term;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -232,6 +233,9 @@ final class Forwarder {
 
   /** See {@link Directory#tryTake}. */
   boolean tryTake(Call call) {
+    if (call instanceof InnerCall) { // its outermost call was taken, and is the one that goes on
+      return true;
+    }
     Term term = leadership.serving();
     if (term == null || mustQueue() && !(call instanceof NodeCall)) {
       return false;

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Quota;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
@@ -329,6 +330,12 @@ public final class LocalObjects {
     quotas.restore(mine);
     deploy(mine, object, CreateOptions.FOR_EVER).onSuccess(mine.made::tryComplete).onFailure(mine.made::tryFail);
     return new Registered(mine, true);
+  }
+
+  /** The journal that a durable object of this name would get now; null if this host has no copy of its partition. */
+  public Journal journalOf(String name) {
+    ObjectVerticle.ObjectServices services = ofPartition.apply(partitionOf(name));
+    return services == null ? null : services.journal().current();
   }
 
   /** What the objects in memory have in common. */

@@ -42,7 +42,7 @@ public final class OnDemandNames {
   }
 
   public static BadArguments refusalOfBatch(String name) {
-    return new BadArguments("'" + name + "' is an actor, and actors take no part in batches; give it an operation that "
-        + "does all of it, and sends messages to the other objects");
+    return new BadArguments("'" + name + "' is an actor whose class runs in workers, so it takes no batch; give it an "
+        + "operation that does all of it, and sends messages to the other objects");
   }
 }

@@ -23,7 +23,7 @@ import io.holdfast.model.reference.PassedRights;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.batch.JointTurn;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
@@ -66,7 +66,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
     }
     List<ObjectCall> later;
     try {
-      if (call.operation().equals(JointTurn.OPERATION)) {
+      if (call.operation().equals(BatchRun.OPERATION)) {
         return batch(call, user, session);
       }
       later = host.types.callsIn(call);
@@ -100,9 +100,9 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
 
   /** A batch over several objects may be made by whoever may make each of its calls, whatever their arguments. */
   private Future<Call> batch(Call call, Principal user, Session session) {
-    return Future.all(JointTurn.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session))
+    return Future.all(BatchRun.callsOf(call.arguments()).stream().map(one -> permitted(one, call, user, session))
         .toList()).map(calls -> Router.inPlaceOf(call, call.data().asking(call.target(), call.operation(),
-            JointTurn.arguments(calls.list()))));
+            BatchRun.arguments(calls.list()))));
   }
 
   /** @return the call for the object that was looked at alone */
@@ -124,7 +124,7 @@ record AccessFilter(Router router, LocalObjects objects, ObjectService host, Con
   private Future<Call> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
     PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
         asked.caller());
-    if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION)
+    if (later.object().isEmpty() || later.op().equals(BatchRun.OPERATION)
         || !host.types.callsIn(call).isEmpty()) {
       return Future.failedFuture(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only "
           + "calls of objects, and none that plan others"));

@@ -5,7 +5,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectOperations;
-import io.holdfast.object.batch.JointTurn;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -32,7 +32,7 @@ public final class Acts {
   static List<Act> of(Call call) {
     String operation = call.operation();
     String object = call.target().name();
-    if (operation.equals("batch") || operation.equals(JointTurn.OPERATION)) {
+    if (operation.equals("batch") || operation.equals(BatchRun.OPERATION)) {
       return mayHaveActs(firstArgument(call)) ? ofBatch(call) : List.of();
     } else if (!object.isEmpty()) {
       return isAct(operation) && !Names.isAnonymous(object) ? List.of(new Act(operation, object)) : List.of();
@@ -97,8 +97,8 @@ public final class Acts {
   private static List<Act> ofBatch(Call call) {
     String object = call.target().name();
     try {
-      Stream<Act> all = object.isEmpty() || call.operation().equals(JointTurn.OPERATION)
-          ? JointTurn.callsOf(call.arguments()).stream().map(one -> new Act(one.op(), one.object()))
+      Stream<Act> all = object.isEmpty() || call.operation().equals(BatchRun.OPERATION)
+          ? BatchRun.callsOf(call.arguments()).stream().map(one -> new Act(one.op(), one.object()))
           : ObjectOperations.callsOfBatch(call.arguments()).stream().map(one -> new Act(one.op(), object));
       return all.filter(act -> isAct(act.operation()) && !Names.isAnonymous(act.subject())).toList();
     } catch (HoldfastException malformed) {

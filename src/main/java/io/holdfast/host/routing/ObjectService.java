@@ -113,7 +113,12 @@ public final class ObjectService {
     return recipe == null ? null : recipe.type.model();
   }
 
-  /** The same of an object that was found. A type of actors may have the name of another type. */
+  boolean isSingleton(String name) {
+    Recipes.Deployed recipe = types.recipes().find(name);
+    return recipe != null && recipe.recipe.kind().equals("singleton");
+  }
+
+  /** As {@link #modelOfRecipe}, of an object that was found. A type of actors may have the name of another type. */
   TypeModel model(Created found) {
     TypeModel ofRecipe = modelOfRecipe(found.name());
     return found.incarnation() == CallTarget.ANY ? extension.classes().model(found.type())

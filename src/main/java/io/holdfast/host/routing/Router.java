@@ -8,7 +8,6 @@ import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
-import io.holdfast.host.objects.OnDemandNames;
 import io.holdfast.host.objects.OnDemandObjects;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.session.Connections;
@@ -30,14 +29,13 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
-import io.holdfast.object.batch.JointTurn;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -47,8 +45,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Router implements Routes {
-  private static final long ARRIVAL_POLL_MS = 10;
-
   final OnDemandObjects extension;
   private final LocalObjects objects;
   private final Directory directory;
@@ -59,6 +55,7 @@ public final class Router implements Routes {
   private final Connections sessions;
   private final Ledgers ledgers;
   private final AccessFilter accessFilter;
+  private final InnerRoutes inner;
   private final AuditLog audit;
   private volatile boolean opened;
   private volatile boolean closed;
@@ -77,6 +74,7 @@ public final class Router implements Routes {
     this.operations = operations;
     trusted = HostCall.trusted(directory, false);
     hostAlone = HostCall.trusted(directory, true);
+    inner = new InnerRoutes(this, objects, directory, host, call -> route(call, trusted));
     accessFilter = new AccessFilter(this, objects, host, sessions, new CheckedCalls(this::call));
   }
 
@@ -136,7 +134,7 @@ public final class Router implements Routes {
   /** An object whose name only looks like that of an actor refuses the key itself. */
   private static boolean hasMisplacedKey(Call call) {
     return call.idempotencyKey() != null && (ActorNames.type(call.target().name()) == null
-        || call.operation().equals(JointTurn.OPERATION));
+        || call.operation().equals(BatchRun.OPERATION));
   }
 
   private static boolean isBatch(Call call) {
@@ -146,15 +144,15 @@ public final class Router implements Routes {
   /** A batch over several objects is a call of the first of them, which remembers its answer. */
   private static void atFirstObject(Call call, Consumer<Call> next) {
     try {
-      List<BatchedCall> calls = JointTurn.callsOf(call.arguments());
-      List<CallTarget> targets = JointTurn.targetsOf(calls);
+      List<BatchedCall> calls = BatchRun.callsOf(call.arguments());
+      List<CallTarget> targets = BatchRun.targetsOf(calls);
       if (targets.isEmpty()) {
         call.succeed(Value.list());
       } else if (targets.get(0).name().isEmpty()) {
         throw new BadArguments("a batch takes calls of objects, each with the name of its 'object'");
       } else {
-        next.accept(inPlaceOf(call, call.data().asking(targets.get(0), JointTurn.OPERATION,
-            JointTurn.arguments(calls))));
+        next.accept(inPlaceOf(call, call.data().asking(targets.get(0), BatchRun.OPERATION,
+            BatchRun.arguments(calls))));
       }
     } catch (HoldfastException malformed) {
       call.fail(malformed);
@@ -225,7 +223,9 @@ public final class Router implements Routes {
   }
 
   private void route(Call call, HostCall asked) {
-    if (!directory.holdsBack(call) && !callHere(call, asked)) {
+    if (call.origin() != null && inner.takes(call)) {
+      return;
+    } else if (!directory.holdsBack(call) && !callHere(call, asked)) {
       String name = call.target().name();
       objects.whenGone(name).onSuccess(gone -> directory.call(call))
           .onFailure(e -> call.fail(Missing.of(call.target(), e)));
@@ -249,6 +249,9 @@ public final class Router implements Routes {
       return true;
     }
     String name = call.target().name();
+    if (BatchRun.isOne(call)) {
+      call.reachOthersBy(inner);
+    }
     ObjectVerticle running = objects.running(name);
     if (running != null) {
       if (running.lasts() && !directory.tryTake(call)) {
@@ -289,41 +292,15 @@ public final class Router implements Routes {
     if (object.lasts() && extension.refusesAsStale(call)) {
       return;
     }
-    Call turn;
     try {
       if (call.sender() instanceof Sender.OtherOutbox) { // an earlier object of this name may have had it
         object.sessions().requireUndelivered(call);
-      }
-      turn = call.operation().equals(JointTurn.OPERATION) ? new JointTurn(call, other -> besides(object, other)) : call;
-      if (turn != call && !object.lasts()) {
-        call.rescuedBy(object);
       }
     } catch (HoldfastException refused) {
       call.fail(refused);
       return;
     }
-    object.dispatch(turn);
-  }
-
-  /** Another object for a batch. Fails if it does not live here. */
-  private Future<ObjectVerticle> besides(ObjectVerticle first, CallTarget other) {
-    String name = other.name();
-    LocalObject entry = objects.entry(name);
-    if (entry == null && extension.reserves(name)) {
-      return Future.failedFuture(OnDemandNames.refusalOfBatch(name));
-    } else if (!Objects.equals(directory.layout().keyOf(name), directory.layout().keyOf(first.runtime().name()))) {
-      return Future.failedFuture(new BadArguments("'" + first.runtime().name() + "' and '" + name + "' are not bound "
-          + "to be in the same partition, so they cannot be in one batch; let both names begin with the same {tag}, or "
-          + "neither with one"));
-    } else if (entry == null && directory.expectsObjects()) { // it may be in a later shipment than the first
-      return Future.future(paused -> first.after(ARRIVAL_POLL_MS, paused::complete))
-          .compose(paused -> besides(first, other));
-    }
-    return entry != null ? entry.made() : objects.whenGone(name).compose(gone -> Future.failedFuture(
-        directory.decides(name) && directory.placeOf(name).isEmpty()
-            ? Missing.of(other, Missing.noSuchObject(name))
-            : new BadArguments("'" + name + "' does not live on the host of '" + first.runtime().name()
-                + "', so they cannot be in one batch; make both durable, or call them one by one")));
+    object.dispatch(call);
   }
 
   @Override

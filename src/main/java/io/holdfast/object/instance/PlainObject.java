@@ -6,6 +6,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
@@ -131,7 +132,7 @@ public abstract class PlainObject<F> extends UserObject<F> {
     Object target = references == null ? instance : references.begin(call, operation);
     ReferenceScope scope = references == null ? ReferenceScope.NONE : references.scopeOf(call);
     if (thread == MethodThread.EVENT_LOOP) {
-      Object result = runOnLoop(run, operation, target, arguments, scope);
+      Object result = run.origin.returned(runOnLoop(run, operation, target, arguments, scope));
       return result instanceof Future<?> later ? outcomeOf(run, later, operation, scope) : result;
     }
     Callable<Object> step = step(operation, target, arguments, scope);
@@ -245,9 +246,10 @@ public abstract class PlainObject<F> extends UserObject<F> {
 
   /** Returns the work that a worker thread does for the operation. */
   Callable<Object> step(OperationModel operation, Object target, Arguments arguments, ReferenceScope scope) {
+    Origin origin = origin();
     return () -> {
       try {
-        return operation.run(target, arguments, scope);
+        return origin.returned(operation.run(target, arguments, scope));
       } catch (Exception | Error e) {
         throw e;
       } catch (Throwable e) {

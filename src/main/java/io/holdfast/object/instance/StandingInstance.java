@@ -17,6 +17,7 @@ import io.holdfast.object.loop.ContextActivity;
 import io.holdfast.object.loop.InstanceHandlers;
 import io.holdfast.object.loop.OperationContext;
 import io.holdfast.object.reference.InstanceReferences;
+import io.holdfast.object.transaction.Drafts;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Who;
@@ -24,6 +25,7 @@ import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,7 @@ public final class StandingInstance extends DescribedInstance {
   private Deployed failed; // null unless its latest attempt has failed
   private volatile HoldfastException failure;
   private int failures;
+  private StateDrafts drafts; // null unless a transaction holds it
   private InstanceReferences inherited; // only between the end of an instance and the start of the next one
 
   /**
@@ -197,6 +200,7 @@ public final class StandingInstance extends DescribedInstance {
     private final InstanceStart made = new InstanceStart();
     private final Map<Call, Promise<Object>> running = new LinkedHashMap<>(2); // the answers of awaited calls
     private Unknown abortion; // null unless the call that is awaited was aborted
+    private boolean isTakenBack; // it has changes of a transaction that do not count
     private volatile boolean isAbandoned; // nothing of its last call is stored
 
     Life(Deployed deployed) {
@@ -301,7 +305,7 @@ public final class StandingInstance extends DescribedInstance {
 
     /** Takes what the watch has found outside a call. */
     private void found() {
-      ChangeWatch.News news = is(Phase.GONE) ? null : watch.takeNews();
+      ChangeWatch.News news = is(Phase.GONE) || isTakenBack ? null : watch.takeNews();
       if (news == null) {
         return;
       }
@@ -331,6 +335,21 @@ public final class StandingInstance extends DescribedInstance {
         stateIsLost(fault.why());
       }
       if (running.isEmpty()) {
+        host().run(this::close);
+      }
+    }
+
+    /** A new instance takes the latest state that counts. The events from this number on are not true. */
+    void takeBack(long firstEvent) {
+      isTakenBack = true;
+      eventsRead = firstEvent;
+      references.keepEvents(firstEvent);
+      if (is(Phase.STARTING)) { // with a state that is taken back now
+        references.takeBack();
+        passesListenersOn = true;
+        retire();
+      } else if (watch != null) {
+        stateIsLost(null);
         host().run(this::close);
       }
     }
@@ -514,7 +533,7 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   private void releaseEvents() {
-    if (life != null && life.watch != null) {
+    if (life != null && life.watch != null && drafts == null) {
       life.references.eventsAreStored(life.eventsRead);
     }
   }
@@ -527,12 +546,18 @@ public final class StandingInstance extends DescribedInstance {
   /** Before the first call, because a state may begin with a random value that a read would show. */
   @Override
   protected void catchUp() {
-    unstored.tryToStore();
+    if (drafts == null) {
+      unstored.tryToStore();
+    }
   }
 
   @Override
   void store(StateBecame next) {
-    super.store(next);
+    if (drafts == null || drafts.isCommitting) {
+      super.store(next);
+    } else {
+      unstored.set(next);
+    }
     measure(next);
   }
 
@@ -640,7 +665,11 @@ public final class StandingInstance extends DescribedInstance {
     }
     if (own.watch != null) {
       own.found();
+      BeforeCall before = drafts == null ? null : new BeforeCall(unstored.get(), own.eventsRead);
       HoldfastException ofState = own.isAbandoned ? own.call.refusal() : storeCall(own, operation);
+      if (before != null) {
+        drafts.add(before, new BeforeCall(unstored.get(), own.eventsRead), refused == null && ofState == null);
+      }
       refused = refused != null ? refused : ofState;
       own.call.ended(own.isAbandoned);
     }
@@ -679,6 +708,85 @@ public final class StandingInstance extends DescribedInstance {
     running().markFacts();
     releaseEvents();
     return refused;
+  }
+
+  // ---------------------------------------------------------------- transactions
+
+  @Override
+  protected boolean joinsTransactions() {
+    return life != null ? life.deployed.recipe.hasState() : !isSingleton();
+  }
+
+  @Override
+  protected Drafts drafts() {
+    drafts = new StateDrafts();
+    return drafts;
+  }
+
+  /** @param unstored null if the stored state is the latest */
+  private record BeforeCall(StateBecame unstored, long eventsRead) {
+  }
+
+  /**
+   * In a transaction, the state after each call is one that the journal lacks, as after a timer. To take a call back is
+   * to give the state before it to a new instance.
+   */
+  private final class StateDrafts implements Drafts {
+    private final List<BeforeCall> changes = new ArrayList<>(1);
+    private boolean isCommitting;
+    private boolean hasRun; // the method of the latest call, and its state can be stored
+
+    void add(BeforeCall before, BeforeCall after, boolean counts) {
+      hasRun = counts;
+      if (before.unstored != after.unstored || before.eventsRead != after.eventsRead) {
+        changes.add(before);
+      }
+    }
+
+    @Override
+    public int count() {
+      return changes.size();
+    }
+
+    @Override
+    public void keepFirst(int count) {
+      if (count >= changes.size()) {
+        return;
+      }
+      BeforeCall before = changes.get(count);
+      changes.subList(count, changes.size()).clear();
+      unstored.set(before.unstored);
+      if (life != null) {
+        life.takeBack(before.eventsRead);
+      }
+    }
+
+    @Override
+    public long bytes() {
+      return changes.isEmpty() ? 0 : (long) changes.size() * size.bytes();
+    }
+
+    @Override
+    public boolean hasFacts() {
+      return unstored.get() != null;
+    }
+
+    @Override
+    public void commit() {
+      isCommitting = true;
+      unstored.store();
+    }
+
+    @Override
+    public boolean outliveFailure() {
+      return hasRun;
+    }
+
+    @Override
+    public void end(HoldfastException failure) {
+      drafts = null;
+      unstored.storeSoon();
+    }
   }
 
   /** Only a singleton without a state does, but the next deployment may be of the other kind. */

@@ -35,6 +35,11 @@ final class UnstoredState {
     return state != null ? state : object.kept.whole();
   }
 
+  /** Null for none. */
+  StateBecame get() {
+    return state;
+  }
+
   /** @param next null when a fact has replaced it */
   void set(StateBecame next) {
     state = next;

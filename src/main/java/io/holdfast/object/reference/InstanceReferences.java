@@ -276,6 +276,11 @@ public final class InstanceReferences {
     return listeners.eventsSoFar();
   }
 
+  /** The number of the first event that is taken back with the running call. */
+  public long firstEventOfCall() {
+    return listeners.firstOfCall();
+  }
+
   /** The turns so far have the state of which the events below this number tell. */
   public void eventsAreStored(long below) {
     listeners.eventsAreStored(below);

@@ -67,9 +67,18 @@ public final class KeyListeners {
         unclaimed = referencesIn(state.get());
         unclaimed.stream().filter(ReferenceNames::isListener).toList().forEach(this::restored);
       }
-      table.settle();
+      settle();
     }
     return references.answers(call);
+  }
+
+  /** The events so far leave when the turns so far are durable. Those of a transaction wait for its end. */
+  private void settle() {
+    if (owner.isInTransaction()) {
+      table.callBegins();
+    } else {
+      table.settle();
+    }
   }
 
   private static Set<RefValue> referencesIn(Value state) {
@@ -168,11 +177,16 @@ public final class KeyListeners {
         table.takeBack();
       }
       passed.clear();
-      table.settle();
+      settle();
     }
     if (review == null && table.isInUse()) {
       review = owner.host().clock().after(REVIEW_MS, this::review);
     }
+  }
+
+  /** The events that the transaction has not taken back leave when its record is durable. */
+  public void afterTransaction() {
+    table.eventsAreStored(table.firstOfCall());
   }
 
   /** A class may let go of a listener in any method, and such a listener must not keep the key in the heap. */
@@ -190,7 +204,7 @@ public final class KeyListeners {
           table.letGo(each, false);
         }
       }
-      table.settle();
+      settle();
     }
   }
 
@@ -210,7 +224,7 @@ public final class KeyListeners {
       }
       unclaimed = unclaimed == null ? null : new HashSet<>(unclaimed.stream().filter(named::contains).toList());
       passed.clear();
-      table.settle();
+      settle();
     }
     references.ended.forget(); // the next instance finds them in the state
     if (references.ended.isPlanned() && !named.isEmpty() || named.stream().anyMatch(ReferenceNames::isListener)) {

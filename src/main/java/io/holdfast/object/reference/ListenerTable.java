@@ -267,6 +267,10 @@ final class ListenerTable {
     sealedBelow = nextNumber;
   }
 
+  synchronized long firstOfCall() {
+    return firstOfCall;
+  }
+
   /** The changes of the latest call were taken back. */
   synchronized void takeBack() {
     withNews.forEach(each -> each.takeBack(firstOfCall));

@@ -18,6 +18,11 @@ public interface ReferenceOwner {
   /** Whether a call has begun whose changes could still be taken back. On the object's context, as the rest. */
   boolean isInCall();
 
+  /** Whether the calls that have ended may yet be taken back. */
+  default boolean isInTransaction() {
+    return false;
+  }
+
   /** Runs the body when the turns that are under way or queued are over. */
   void afterTurns(Runnable body);
 

@@ -6,6 +6,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.OutsideTransactions;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Optional;
  *
  * @param <V> the class of arguments and results; {@code Object} takes all
  */
+@OutsideTransactions
 @SharedType(value = "pool", doc = "Runs people's own code in attached workers. A worker is a client that offers "
     + "functions and classes, and then takes calls in a loop. Callers wait for the answer. Options: calls, how many "
     + "calls may be unanswered at the same time; bytes, how many bytes their arguments may take together, roughly; "

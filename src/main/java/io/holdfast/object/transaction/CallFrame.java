@@ -1,0 +1,140 @@
+package io.holdfast.object.transaction;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Call;
+import io.holdfast.model.Origin;
+import io.holdfast.object.Participant;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * One call of a transaction. It is over when its code has ended, and so have the calls that this code has made. The
+ * fields are guarded by the transaction.
+ */
+@ApiStatus.Internal
+public final class CallFrame implements Origin.Scope {
+  public final Transaction transaction;
+  /** The call that its object runs. */
+  public final Call call;
+  final CallFrame parent; // null for the outermost
+
+  volatile Participant object; // null until it runs
+  volatile Origin origin; // null unless a user's code runs
+  boolean onlyReads;
+  int firstSavepoint;
+  int number; // in the order in which the calls begin
+
+  ArrayDeque<InnerCall> queued; // null before its first call
+  InnerCall active; // null for none
+  int expected; // calls that its code has made, and that have neither their answer nor gone outside
+
+  private volatile Future<?> returned; // null until its method has
+  HoldfastException uncaught; // of one of its calls; null for none
+  volatile boolean hasCodeEnded;
+  Value result;
+  HoldfastException failure;
+  boolean keepsChanges; // in spite of its failure
+  boolean isOver;
+
+  CallFrame(Transaction transaction, CallFrame parent, Call call) {
+    this.transaction = transaction;
+    this.parent = parent;
+    this.call = call;
+    onlyReads = parent != null && parent.onlyReads;
+  }
+
+  /** The frame whose code has made the call; null if that code begins no transactions, or the call came by wire. */
+  public static CallFrame thatMade(Call call) {
+    Origin.Scope scope = call.origin() == null || call.isOutsideTransaction() ? null : call.origin().scope();
+    return scope instanceof ExpectedCall expected ? expected.frame : (CallFrame) scope;
+  }
+
+  public boolean isOutermost() {
+    return parent == null;
+  }
+
+  /** A user's code is about to run. Returns the origin of its calls. */
+  public Origin begin(Origin operation, boolean reads) {
+    onlyReads |= reads;
+    Origin inFrame = operation.in(this);
+    origin = inFrame;
+    return inFrame;
+  }
+
+  @Override
+  public Origin.Expected expect(Promise<Object> answer, ContextInternal context) {
+    return transaction.expect(this) ? new ExpectedCall(this, answer, context) : null;
+  }
+
+  @Override
+  public void returned(Object outcome) {
+    returned = outcome instanceof Future<?> later ? later : Future.succeededFuture();
+  }
+
+  /** Whether nothing can change the outcome of its code any more. */
+  boolean isDecided() {
+    return hasCodeEnded || returned != null && returned.isComplete();
+  }
+
+  /** Its code has ended. A failure that nobody could catch becomes its own. */
+  void end(Value value, HoldfastException why, boolean keeps) {
+    boolean inherits = uncaught != null && (why == null || keeps);
+    hasCodeEnded = true;
+    result = value;
+    failure = inherits ? uncaught : why;
+    keepsChanges = keeps && !inherits;
+  }
+
+  /**
+   * Takes a call that its code has made. Callable from any thread.
+   *
+   * @param routes gets an {@link InnerCall} to run at this host, or the call itself if it stays outside
+   */
+  public void take(Call made, Consumer<Call> routes) {
+    transaction.submit(new InnerCall(this, made, routes, InnerCall.Role.OF_CODE));
+  }
+
+  /** The transaction does not wait for this call of its code. Callable from any thread. */
+  public static void keepOutside(Call made) {
+    made.stayOutsideTransaction();
+    if (made.origin() != null && made.origin().scope() instanceof ExpectedCall expected) {
+      expected.close();
+    }
+  }
+
+  /**
+   * Whether a failure may yet take back the later of two calls of one object, and not the earlier: some call that is
+   * still open has begun between them.
+   *
+   * @param running the call of that object that runs now
+   */
+  public static boolean mayGoBackBetween(Call earlier, Call later, Call running) {
+    CallFrame open = running instanceof InnerCall inner ? inner.frame : null;
+    while (open != null && open.number > numberOf(later)) {
+      open = open.parent;
+    }
+    return open != null && open.number > numberOf(earlier);
+  }
+
+  private static int numberOf(Call call) {
+    return call instanceof InnerCall inner ? inner.frame.number : 0;
+  }
+
+  boolean hasFailed() {
+    return failure != null && !keepsChanges;
+  }
+
+  /** Whether its changes are gone because of its own failure, or that of a call that led to it. */
+  boolean isTakenBack() {
+    CallFrame each = this;
+    while (each != null && !each.hasFailed()) {
+      each = each.parent;
+    }
+    return each != null;
+  }
+}

@@ -1,0 +1,70 @@
+package io.holdfast.object.transaction;
+
+import io.holdfast.model.Origin;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A call that a user's code has made through a proxy. The proxy may have to find its object first, and the code need
+ * not wait for the answer. So the frame stays open from the moment of the call until its callbacks have run.
+ */
+final class ExpectedCall implements Origin.Expected {
+  final CallFrame frame;
+  private final Promise<Object> answer;
+  private final ContextInternal context; // null if a thread waits for the answer
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  ExpectedCall(CallFrame frame, Promise<Object> answer, ContextInternal context) {
+    this.frame = frame;
+    this.answer = answer;
+    this.context = context;
+  }
+
+  @Override
+  public Origin.Expected expect(Promise<Object> further, ContextInternal its) {
+    return frame.expect(further, its);
+  }
+
+  @Override
+  public void returned(Object result) {
+    frame.returned(result);
+  }
+
+  @Override
+  public void answered(AsyncResult<Object> outcome) {
+    if (outcome.succeeded() || isClosed.get()) {
+      deliver(outcome);
+    } else if (context == null) {
+      deliverFailure(outcome);
+    } else { // behind the method, which may be about to return without this Future
+      context.runOnContext(returned -> deliverFailure(outcome));
+    }
+  }
+
+  private void deliverFailure(AsyncResult<Object> outcome) {
+    frame.transaction.failUnlessCaught(frame, outcome.cause());
+    deliver(outcome);
+  }
+
+  private void deliver(AsyncResult<Object> outcome) {
+    if (context == null) {
+      close();
+    }
+    if (outcome.succeeded()) {
+      answer.tryComplete(outcome.result());
+    } else {
+      answer.tryFail(outcome.cause());
+    }
+    if (!isClosed.get()) {
+      context.runOnContext(afterCallbacks -> close());
+    }
+  }
+
+  void close() {
+    if (isClosed.compareAndSet(false, true)) {
+      frame.transaction.expectNoMore(frame);
+    }
+  }
+}
