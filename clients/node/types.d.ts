@@ -2180,9 +2180,6 @@ export interface Host {
       unknown[] })[]; reminders: readonly ({ name: string; before: { at_ms: Integer; every_ms: Integer; op: string;
       args: unknown } | null; after: { at_ms: Integer; every_ms: Integer; op: string; args: unknown } | null })[]; keys:
       object; outcomes: readonly ({ object: string; op: string; args: unknown })[] }): Promise<number>;
-
-  /** As undo_actor for several actors of one partition, by their names, in one transaction. */
-  undoActors(undos: object): Promise<void>;
 }
 
 /**

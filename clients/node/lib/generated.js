@@ -454,7 +454,6 @@ exports.TYPES = {
     try_migration: 'actor version after',
     types: '',
     undo_actor: 'actor undo',
-    undo_actors: 'undos',
   },
 };
 

@@ -419,10 +419,6 @@ class HostOperations(Proxy):
         reminders and idempotency keys."""
         return self._call("undo_actor", actor, undo)
 
-    def undo_actors(self, undos: Dict[Any, Any]) -> Answer[None]:
-        """As undo_actor for several actors of one partition, by their names, in one transaction."""
-        return self._call("undo_actors", undos)
-
 
 class ArrayOperations(ObjectOperations):
     """Numbers or characters of one type, stored side by side as in Python's array.array. Option: typecode, one of b B u

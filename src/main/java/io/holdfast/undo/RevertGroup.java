@@ -1,7 +1,7 @@
 package io.holdfast.undo;
 
+import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangeTransaction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,13 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * Actors that transactions connect, directly or through each other. They go back in one transaction, or not at all.
+ * Actors that transactions connect, directly or through each other. They go back together, or not at all.
  * One whose changes add up to nothing is a member too, because it may have passed on what it got.
  */
 final class RevertGroup {
+  /** So many can be held, and read in one history. */
+  private static final int MOST_MEMBERS = HistoryQuery.MOST_PATTERNS;
+
   final List<ActorPlan> members = new ArrayList<>();
 
   /** Those of which an earlier revert has undone changes, by the ids of the transactions. */
@@ -42,8 +44,7 @@ final class RevertGroup {
     Map<String, Set<String>> repaired = new HashMap<>();
     Map<String, List<ActorPlan>> sharers = new HashMap<>();
     for (ActorPlan plan : plans) {
-      plan.repairedShares.forEach(id ->
-          repaired.computeIfAbsent(plan.partition + " " + id, first -> new HashSet<>()).add(plan.actor));
+      noteRepairs(plan, repaired);
       if (!plan.shares.isEmpty() && !skipped.contains(plan.actor) && goesBack(plan)) {
         plan.shares.forEach(share -> sharers.computeIfAbsent(share.key(), first -> new ArrayList<>()).add(plan));
       }
@@ -64,6 +65,11 @@ final class RevertGroup {
     return groups;
   }
 
+  private static void noteRepairs(ActorPlan plan, Map<String, Set<String>> repaired) {
+    plan.repairedShares.forEach(id ->
+        repaired.computeIfAbsent(plan.partition + " " + id, first -> new HashSet<>()).add(plan.actor));
+  }
+
   private static boolean goesBack(ActorPlan plan) {
     return plan.isNeeded() || !plan.differs() && !plan.isBehind;
   }
@@ -74,6 +80,7 @@ final class RevertGroup {
 
   /** Says for each member that would change why it cannot; empty if all can. */
   Map<ActorPlan, String> refusals() {
+    members.forEach(plan -> noteRepairs(plan, repaired));
     Map<String, Set<String>> undone = new HashMap<>();
     members.stream().filter(RevertGroup::goesBack).flatMap(plan -> plan.shares.stream()).filter(Share::isWhole)
         .forEach(share -> undone.computeIfAbsent(share.key(),
@@ -82,8 +89,8 @@ final class RevertGroup {
     for (ActorPlan plan : members) {
       plan.refusal().or(() -> plan.shares.stream()
           .flatMap(share -> refusal(share, undone.getOrDefault(share.key(), Set.of())).stream()).findFirst())
-          .or(() -> Optional.of("one turn cannot take back so much of it, and its transactions must go back at once; "
-              + "repair it with a correcting operation").filter(any -> plan.turns().size() > 1))
+          .or(() -> Optional.of("a revert takes at most " + MOST_MEMBERS + " connected actors; choose a later time, or "
+              + "restore a backup").filter(any -> members.size() > MOST_MEMBERS))
           .ifPresent(why -> own.put(plan, why));
     }
     Map<ActorPlan, String> all = new LinkedHashMap<>();
@@ -110,17 +117,5 @@ final class RevertGroup {
     }
     return Optional.of(change + TurnText.some(kept, transaction.objects() - undone.size()) + ", whose change this "
         + "revert would keep; name all of them in one revert that skips none, or choose a later time");
-  }
-
-  /** The turn of each member that changes, if only by an idempotency key. */
-  Map<String, ActorUndo> turns() {
-    Map<String, ActorUndo> turns = new TreeMap<>();
-    for (ActorPlan plan : members) {
-      ActorUndo turn = plan.turns().getFirst();
-      if (plan.isNeeded() || !turn.keys().isEmpty()) {
-        turns.put(plan.actor, turn);
-      }
-    }
-    return turns;
   }
 }

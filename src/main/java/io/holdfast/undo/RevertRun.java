@@ -1,6 +1,5 @@
 package io.holdfast.undo;
 
-import io.holdfast.actor.history.Differences;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
@@ -9,20 +8,22 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorUndo;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Carries out a {@link RevertPlan}. The host refuses the turn of an actor that has changed meanwhile. Then this reads
- * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. A
- * {@link RevertGroup} goes back in one transaction, and its calls never wait. Blocks.
+ * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. The calls of
+ * a {@link RevertGroup} wait from the start, so that none of its turns is refused after another has run. Blocks.
  */
 @ApiStatus.Internal
 public final class RevertRun {
@@ -50,7 +51,7 @@ public final class RevertRun {
   private final Set<ActorPlan> begun = ConcurrentHashMap.newKeySet();
   /** Those whose turn may have run without an answer, as when a host dies. Their history tells. */
   private final Map<ActorPlan, Runnable> uncertain = new ConcurrentHashMap<>();
-  private final AtomicLong reverted = new AtomicLong();
+  private final Set<ActorPlan> reverted = ConcurrentHashMap.newKeySet();
   private long readingMs;
   private long toldMs;
 
@@ -78,66 +79,98 @@ public final class RevertRun {
       }
     }
     stale.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
-    applyGroups();
-    return reverted.get();
+    List<RevertGroup> some = new ArrayList<>();
+    for (RevertGroup group : plan.groups) {
+      if (some.stream().mapToInt(each -> each.members.size()).sum() + group.members.size() > HELD_AT_ONCE) {
+        applyGroups(some);
+        some.clear();
+      }
+      some.add(group);
+    }
+    applyGroups(some);
+    return reverted.size();
   }
 
-  private void applyGroups() {
-    List<RevertGroup> open = plan.groups;
-    for (int round = 0; !open.isEmpty(); round++) {
-      Set<RevertGroup> again = ConcurrentHashMap.newKeySet();
-      HostRetries.forEach(open, group -> attemptTogether(group, again));
-      open = open.stream().filter(again::contains).toList();
+  private void applyGroups(List<RevertGroup> groups) {
+    List<RevertGroup> open = groups;
+    for (int round = 0; round < ROUNDS && !open.isEmpty(); round++) {
       List<ActorPlan> members = open.stream().flatMap(group -> group.members.stream()).toList();
+      members.forEach(stale::remove);
       try {
-        for (int from = 0; from < members.size(); from += HistoryQuery.MOST_PATTERNS) {
-          plan.catchUp(members.subList(from, Math.min(members.size(), from + HistoryQuery.MOST_PATTERNS)));
+        Map<ActorPlan, String> unheld = holdAll(members);
+        if (unheld != null) {
+          plan.catchUp(members);
+          open = open.stream().filter(group -> mayGoOn(group, unheld)).toList();
+          HostRetries.forEach(open.stream().flatMap(group -> pendingOf(group).stream()).toList(), this::attempt);
+          open = open.stream().filter(group -> group.members.stream().anyMatch(stale::contains)).toList();
         }
       } catch (HoldfastException why) {
-        open.forEach(group -> shownOf(group).forEach(actor -> giveUp(actor, why.getMessage(), failed)));
-        return;
+        open.forEach(group -> giveUp(group, why.getMessage(), failed));
+        open = List.of();
+      } finally {
+        HostRetries.forEach(members, actor -> hold(actor, 0));
       }
-      boolean isLast = round == ROUNDS;
-      open = open.stream().filter(group -> staysOpen(group, isLast)).toList();
     }
+    open.forEach(group -> giveUp(group, HAS_CHANGED, plan.skipped));
+    groups.forEach(this::tellOfHalf);
   }
 
-  private List<ActorPlan> shownOf(RevertGroup group) {
-    return group.members.stream().filter(shown::containsKey).toList();
-  }
-
-  private Future<?> attemptTogether(RevertGroup group, Set<RevertGroup> again) {
-    Map<String, ActorUndo> turns = group.turns();
-    return plan.retries.insist(() -> plan.host.undoActors(turns)).transform(done -> {
-      if (done.succeeded()) {
-        shownOf(group).forEach(actor -> successOf(actor).run());
-      } else if (done.cause() instanceof Unknown) {
-        shownOf(group).forEach(actor -> uncertain.put(actor, successOf(actor)));
-        again.add(group);
-      } else if (done.cause() instanceof StaleToken) {
-        again.add(group);
-      } else {
-        shownOf(group).forEach(actor -> giveUp(actor, "it goes back in one transaction with "
-            + Differences.counted(turns.size() - 1, "other actor", "other actors") + ": " + done.cause().getMessage(),
-            failed));
+  /**
+   * A transaction that has one of them and waits for another delays the answer until that hold ends. So the first hold
+   * is short, and counts only if it was answered in time.
+   *
+   * @return why some cannot be held, as when the user may not revert them; null if they were not at rest in time
+   */
+  private Map<ActorPlan, String> holdAll(List<ActorPlan> members) {
+    Map<ActorPlan, String> unheld = new ConcurrentHashMap<>();
+    long shortMs = SHORTEST_HOLD_MS / 2 + members.size();
+    long beganMs = plan.clock.getAsLong();
+    for (long ms : List.of(shortMs, LONGEST_HOLD_MS)) {
+      if (plan.clock.getAsLong() - beganMs > shortMs * 3 / 4) {
+        return null;
       }
-      return Future.succeededFuture();
-    });
+      HostRetries.forEach(members, actor -> plan.retries.read(() -> plan.host.holdActor(actor.actor, ms))
+          .onFailure(why -> unheld.put(actor, why.getMessage())).otherwiseEmpty());
+    }
+    return unheld;
   }
 
-  /** Decides anew, and returns whether the group is tried again. */
-  private boolean staysOpen(RevertGroup group, boolean isLast) {
-    List<ActorPlan> actors = shownOf(group);
-    if (group.needed().isEmpty() && group.members.stream().noneMatch(ActorPlan::differs) || actors.stream()
-        .allMatch(actor -> uncertain.containsKey(actor) && actor.repairs > shown.get(actor).repairs)) {
-      actors.forEach(actor -> uncertain.getOrDefault(actor, reverted::incrementAndGet).run());
-      return false;
-    } else if (isLast || !group.needed().equals(actors) || !group.refusals().isEmpty()
-        || !takesUnseenChanges && actors.stream().anyMatch(actor -> actor.number != shown.get(actor).number)) {
-      actors.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
-      return false;
+  private List<ActorPlan> pendingOf(RevertGroup group) {
+    return group.members.stream().filter(actor -> shown.containsKey(actor) && !reverted.contains(actor)
+        && !failed.containsKey(actor.actor)).toList();
+  }
+
+  /** Decides for all of them, while their calls wait. */
+  private boolean mayGoOn(RevertGroup group, Map<ActorPlan, String> unheld) {
+    pendingOf(group).stream().filter(actor -> uncertain.containsKey(actor) && !actor.isNeeded())
+        .forEach(actor -> uncertain.remove(actor).run());
+    List<ActorPlan> pending = pendingOf(group);
+    Optional<String> refusal = group.members.stream().map(unheld::get).filter(Objects::nonNull).findFirst();
+    if (refusal.isPresent()) {
+      giveUp(group, "it goes back only with the partners of its transactions: " + refusal.get(), failed);
+    } else if (!group.needed().equals(pending) || !group.refusals().isEmpty()
+        || !takesUnseenChanges && pending.stream().anyMatch(actor -> actor.number != shown.get(actor).number)) {
+      giveUp(group, HAS_CHANGED, plan.skipped);
+    } else {
+      return true;
     }
-    return true;
+    return false;
+  }
+
+  private void giveUp(RevertGroup group, String why, Map<String, String> reasons) {
+    pendingOf(group).forEach(actor -> giveUp(actor, why, reasons));
+  }
+
+  /** A class may refuse the earlier state of one member, after the others have gone back. */
+  private void tellOfHalf(RevertGroup group) {
+    List<String> done = group.members.stream().filter(reverted::contains).map(actor -> actor.actor).toList();
+    for (ActorPlan actor : done.isEmpty() ? List.<ActorPlan>of() : group.members) {
+      String why = failed.getOrDefault(actor.actor, plan.skipped.remove(actor.actor));
+      if (why != null) {
+        failed.put(actor.actor, why + ". Its transactions are only half taken back, because "
+            + TurnText.some(done, done.size()) + " went back; remove the cause, and repeat the command");
+      }
+    }
   }
 
   private void retry(List<ActorPlan> actors, boolean holds) {
@@ -173,7 +206,7 @@ public final class RevertRun {
       giveUp(actor, "its state has changed meanwhile, and its faulty changes touch only reminders; revert those with "
           + "--only 'reminder:*' --before-first", plan.skipped);
     } else if (!actor.isNeeded()) { // somebody else has made it what the plan wanted
-      reverted.incrementAndGet();
+      reverted.add(actor);
     } else if (!actor.shares.isEmpty()) { // a new transaction, whose partners this run has not read
       giveUp(actor, HAS_CHANGED, plan.skipped);
     } else if (actor.refusal().isPresent()) {
@@ -188,7 +221,7 @@ public final class RevertRun {
   private Future<?> attempt(ActorPlan actor) {
     if (plan.clock.getAsLong() - toldMs > PROGRESS_EVERY_MS) {
       toldMs = plan.clock.getAsLong();
-      plan.notes.accept(reverted + " of " + shown.size() + " actors");
+      plan.notes.accept(reverted.size() + " of " + shown.size() + " actors");
     }
     List<ActorUndo> turns = actor.turns();
     Future<Long> number = turns.size() == 1 ? send(actor, turns.get(0))
@@ -234,7 +267,7 @@ public final class RevertRun {
     List<ActorChange> later = actor.lost().stream().skip(shown.get(actor).lost).toList();
     List<String> shortfalls = actor.shortfalls();
     return () -> {
-      reverted.incrementAndGet();
+      reverted.add(actor);
       if (!later.isEmpty()) {
         lostMeanwhile.put(actor.actor, later);
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.journal.DiskJournal;
@@ -14,14 +16,15 @@ import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.SharedType;
-import io.holdfast.overview.ActorChange;
 import io.holdfast.undo.ActorPlan;
 import io.holdfast.undo.HostRetries;
 import io.holdfast.undo.RevertChoice;
 import io.holdfast.undo.RevertPlan;
 import io.holdfast.undo.RevertRun;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +91,8 @@ class RevertTransactionsTest {
     Path files = directory.resolve("journal");
     host = new AnasHost(directory, new HostOptions().setJournal(DiskJournal.open(new JournalOptions(files),
         DiskJournal.Surroundings.of(files, Runnable::run, no -> { }))),
-        new Permission(List.of(new NamePattern("account/a")), List.of(), List.of("facts", "revert_actor")));
+        new Permission(List.of(new NamePattern("account/a")), List.of(), List.of("facts", "revert_actor")),
+        new Permission(List.of(new NamePattern("account/c")), List.of(), List.of("facts")));
     SharedObjects inside = SharedObjects.connect(host.vertx()).await();
     host.vertx().deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(inside))).await();
     objects = host.connect("web");
@@ -114,7 +118,7 @@ class RevertTransactionsTest {
   }
 
   @Test
-  void halfATransferIsRefusedEvenByForceAndTheWholeGoesBackInOneTransaction() throws Exception {
+  void halfATransferIsRefusedEvenByForceAndTheWholeGoesBack() throws Exception {
     account("a").transfer("b", 30).await();
     assertThat(output(0, host.run("history account/b"))).contains("cents 100 -> 130; together with account/a");
     assertThat(revert(1, "account/a --force")).contains("account/a is skipped", "is one transaction with account/b",
@@ -123,15 +127,9 @@ class RevertTransactionsTest {
 
     time = HistoryCommandTest.now();
     account("a").transfer("b", 5).await();
-    String damaged = HistoryCommandTest.now();
     assertThat(revert(0, "account/ --changed-by transfer --before-first")).contains("Reverted 2 of 2 actors.");
     assertThat(balances()).containsExactly(70L, 130L, 100L);
     assertThat(revert(0, "account/ --changed-by transfer --before-first")).contains("No actor would change.");
-
-    time = damaged;
-    assertThat(revert(1, "account/b")).as("half of the revert").contains("is one transaction with account/a");
-    revert(0, "account/a account/b");
-    assertThat(balances()).containsExactly(65L, 135L, 100L);
   }
 
   @Test
@@ -165,7 +163,7 @@ class RevertTransactionsTest {
 
   @Test
   void aTransactionWithAQueueIsNeverReverted() throws Exception {
-    output(0, host.run("create queue payouts"));
+    objects.host().create("queue", Optional.of("payouts"), DictValue.of()).await();
     account("a").payOut(30).await();
     assertThat(revert(1, "account/ --force")).contains("is one transaction with payouts, and a revert takes back only "
         + "actors", "correcting operation");
@@ -187,12 +185,15 @@ class RevertTransactionsTest {
     assertThat(output(0, host.run("history account/a --archive archive"))).contains("together with account/b");
   }
 
-  /** Makes the plan, lets something happen, and carries the plan out. */
-  private RevertPlan revertAfter(Runnable meanwhile) throws Exception {
+  private RevertPlan planAt(HostOperations operations) {
     RevertChoice choice = new RevertChoice(List.of("account/*"), Instant.parse(time).toEpochMilli(), Long.MAX_VALUE,
         List.of(), false, false, List.of(), true, false);
-    RevertPlan plan = new RevertPlan(objects.host(), new HostRetries(host.vertx()), choice,
-        System::currentTimeMillis, note -> { });
+    return new RevertPlan(operations, new HostRetries(host.vertx()), choice, System::currentTimeMillis, note -> { });
+  }
+
+  /** Makes the plan, lets something happen, and carries the plan out. */
+  private RevertPlan revertAfter(Runnable meanwhile) throws Exception {
+    RevertPlan plan = planAt(objects.host());
     List<ActorPlan> planned = plan.make(null);
     meanwhile.run();
     new RevertRun(plan, true).apply(planned);
@@ -209,8 +210,28 @@ class RevertTransactionsTest {
     assertThat(balances()).containsExactly(71L, 125L, 105L);
     assertThat(revertAfter(() -> account("c").transfer("a", 2).await()).skipped).isEmpty();
     assertThat(balances()).containsExactly(100L, 100L, 100L);
-    List<ActorChange> changes = objects.host().actorHistory(List.of("account/c"), 0, "", 1, true, false).await()
-        .changes();
-    assertThat(changes.getFirst().transaction().orElseThrow().partners()).containsExactly("account/a", "account/b");
+  }
+
+  @Test
+  void aUserWhoMayRevertOnlyOnePartnerChangesNone() throws Exception {
+    account("a").transfer("c", 30).await();
+    assertThat(output(1, host.runAsAna("revert account/ --yes --time " + time)))
+        .contains("account/a has failed", "may not call 'revert_actor' on 'account/c'");
+    assertThat(balances()).containsExactly(70L, 100L, 130L);
+  }
+
+  @Test
+  void aRevertThatWasCutOffSaysSoAndARepeatFinishesIt() throws Exception {
+    account("a").transfer("b", 30).await();
+    HostOperations refusing = (HostOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {HostOperations.class}, (proxy, method, arguments) ->
+            method.getName().equals("undoActor") && arguments[0].equals("account/b")
+                ? Future.failedFuture(new BadArguments("it does not fit")) : method.invoke(objects.host(), arguments));
+    RevertPlan plan = planAt(refusing);
+    RevertRun run = new RevertRun(plan, true);
+    run.apply(plan.make(null));
+    assertThat(run.failed.get("account/b")).contains("it does not fit", "half taken back, because account/a went back");
+    revert(0, "account/ --changed-by transfer --before-first");
+    assertThat(balances()).containsExactly(100L, 100L, 100L);
   }
 }

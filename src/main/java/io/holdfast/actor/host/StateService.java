@@ -21,7 +21,6 @@ import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.Needs;
 import io.holdfast.host.routing.Right;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -42,7 +41,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,18 +117,6 @@ final class StateService {
     return once(asked, actor, StateCalls.UNDO, undo).map(number -> JavaValues.toJava(number, Long.class));
   }
 
-  @Needs(Right.OWN_CHECK)
-  Future<Void> undoActors(HostCall asked, Map<String, ActorUndo> undos) {
-    List<BatchedCall> calls = new ArrayList<>();
-    undos.forEach((actor, undo) -> {
-      asked.require(Right.EDIT, "revert_actor", actor);
-      undo.calledOperations().forEach(each -> asked.require(Right.ACTOR, each, actor));
-      calls.add(new BatchedCall(actor, StateCalls.UNDO, Value.list(JavaValues.toValue(undo)), Optional.empty(),
-          Optional.empty(), Optional.empty()));
-    });
-    return route(asked.call(), asked.call().caller(), "", "batch", calls).mapEmpty();
-  }
-
   @Needs(value = Right.EDIT, as = "revert_actor")
   Future<Void> holdActor(HostCall asked, String actor, long timeMs) {
     return call(asked.call(), Caller.anonymous(), actor, StateCalls.HOLD, new StateCalls.HoldCalls(timeMs)).mapEmpty();
@@ -187,17 +173,12 @@ final class StateService {
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {
     HostService.typeOfActor(actor);
     ActorNames.key(actor);
-    return route(asked, caller, actor, operation, argument).recover(e ->
-        Future.failedFuture(e instanceof NoSuchOperation
-            ? new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations") : e));
-  }
-
-  private Future<Value> route(Call asked, Caller caller, String object, String operation, Object argument) {
-    PromisedCall call = PromisedCall.inPlaceOf(asked, new CallData(CallTarget.of(object), operation,
+    PromisedCall call = PromisedCall.inPlaceOf(asked, new CallData(CallTarget.of(actor), operation,
         Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
         asked.data().trace()));
     actors.route(call);
-    return call.answer();
+    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation
+        ? new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations") : e));
   }
 
   // ---------------------------------------------------------------- searches

@@ -43,9 +43,6 @@ public final class Acts {
       case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor",
           "hold_actor" -> List.of(new Act(operation, text(call, 0, "actor")));
       case "undo_actor" -> List.of(new Act("revert_actor", text(call, 0, "actor"))); // as its permission is named
-      case "undo_actors" -> argument(call, 0, "undos").filter(DictValue.class::isInstance)
-          .flatMap(undos -> ((DictValue) undos).entries().keySet().stream()).filter(StringValue.class::isInstance)
-          .map(actor -> new Act("revert_actor", ((StringValue) actor).value())).toList();
       case "free_keys" -> List.of(new Act(operation, text(call, 0, "actors")));
       case "backup_forget" -> List.of(new Act(operation, text(call, 0, "archive")));
       case "set_paused" -> List.of(new Act(argument(call, 1, "paused").anyMatch(Value::truth) ? "pause" : "resume",
