@@ -47,6 +47,10 @@ record NestedCall(String id, String object, Act act, int pauseMs, Order order, L
         : new ObjectCall(object, act == Act.READ ? "look" : "change", Value.list(Value.of(id)));
   }
 
+  boolean fails() {
+    return act == Act.CHANGE_AND_THROW || calls.stream().anyMatch(inner -> !inner.isCaught && inner.fails());
+  }
+
   String item() {
     return id + "#0;";
   }

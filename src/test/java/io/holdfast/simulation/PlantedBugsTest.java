@@ -66,11 +66,35 @@ public final class PlantedBugsTest {
   private static WithBug loader;
 
   /**
-   * The workload that should find the bug, or null for a {@link FoundingRun}. Then a class, a piece of its source, what
-   * replaces that, and what the simulation says. The piece is an expression or a statement. If it occurs twice, it
-   * stands in «quotes» within its surroundings.
+   * The workload that should find the bug, null for a {@link FoundingRun}, or nothing for a {@link TransactionRun}.
+   * Then a class, a piece of its source, what replaces that, and what the simulation says. The piece is an expression
+   * or a statement. If it occurs twice, it stands in «quotes» within its surroundings.
    */
   enum Bug {
+    COMMITS_WITHOUT_A_PARTNER("object.transaction.TransactionCommit",
+        "records.add(member.record);", "",
+        "only a part"),
+    WRITES_A_TRANSACTION_IN_PIECES("object.Participant",
+        "turn.append(all.size() == 1 ? all.getFirst() : new BatchRecord(all))",
+        "all.stream().map(turn::append).toList().getLast()", "only a part"),
+    ANSWERS_A_SUM_OF_UNCOMMITTED_STATES("object.Participant",
+        "awaitAlso(seen.get());", "",
+        "no serial order"),
+    KEEPS_THE_CHANGES_OF_A_CAUGHT_FAILURE("object.transaction.Transaction",
+        "before.member.drafts = before.drafts;", "",
+        "serial"),
+    KEEPS_AN_INSTANCE_THAT_WAS_TAKEN_BACK("actor.run.ActorDrafts",
+        "home.code().forget();", "",
+        "serial"),
+    OVERLOOKS_A_DEADLOCK_OF_THREE("object.transaction.Deadlocks",
+        "chain.size() > 1", "chain.size() == 2",
+        "every call is answered"),
+    FORGETS_THE_LOSER_OF_A_DEADLOCK("object.Participant",
+        "turns.runAgain(call);", "",
+        "every call is answered"),
+    KEEPS_THE_CHANGES_OF_THE_LOSER("object.Participant",
+        "drafts.keepFirst(0);", "",
+        "serial"),
     ANSWERS_BEFORE_A_QUORUM_HAS_IT(CALLS, "journal.write.LeaderTerm",
         "toVoters.accept(batch.entry());",
         "toVoters.accept(batch.entry()); batch.kept();", "the log"),
@@ -188,12 +212,22 @@ public final class PlantedBugsTest {
         "step(() -> begin(own));", "", "all hosts are ready");
 
     private final Workload.Kind workload;
+    private final boolean isOfTransactions;
     private final String name;
     private final String right;
     private final String wrong;
     private final String finding;
 
     Bug(Workload.Kind workload, String name, String right, String wrong, String finding) {
+      this(workload, false, name, right, wrong, finding);
+    }
+
+    Bug(String name, String right, String wrong, String finding) {
+      this(null, true, name, right, wrong, finding);
+    }
+
+    Bug(Workload.Kind workload, boolean isOfTransactions, String name, String right, String wrong, String finding) {
+      this.isOfTransactions = isOfTransactions;
       this.workload = workload;
       this.name = "io.holdfast." + name;
       this.right = right;
@@ -203,6 +237,9 @@ public final class PlantedBugsTest {
 
     /** Leaves out the seeds that do not draw its workload. */
     long[] seeds() {
+      if (isOfTransactions) {
+        return LongStream.rangeClosed(1, SimulationTest.USUAL_SEEDS / 5).toArray();
+      }
       return (workload == null || RARE.contains(this) ? LongStream.rangeClosed(1, MOST_SEEDS) : LongStream.concat(
           LongStream.rangeClosed(1, SimulationTest.USUAL_SEEDS), LongStream.of(SimulationTest.FURTHER_SEED)))
           .filter(seed -> workload == null || Mix.of(seed).workloads().contains(workload)).toArray();
@@ -248,7 +285,9 @@ public final class PlantedBugsTest {
 
     public static void run(int planted, long seed, Path files) {
       bug = planted;
-      if (Bug.values()[bug].workload == null) {
+      if (Bug.values()[bug].isOfTransactions) {
+        TransactionRun.of(seed, files);
+      } else if (Bug.values()[bug].workload == null) {
         FoundingRun.of(seed);
       } else {
         RandomRun.of(seed, files, new Coverage());

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,8 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
   /** For backups. */
   int openCopies;
   private final World world;
+  /** One for each term, because objects compare their journals. */
+  private final Map<LeaderTerm, Journal> observed = new IdentityHashMap<>();
   private final SimulatedCluster cluster;
   private final Consensus consensus;
   private final Files files;
@@ -262,8 +265,11 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
 
   @Override
   public Journal current() {
-    LeaderTerm ofTerm = journal;
-    return ofTerm == null ? this : (Journal) Proxy.newProxyInstance(getClass().getClassLoader(),
+    return journal == null ? this : observed.computeIfAbsent(journal, this::observe);
+  }
+
+  private Journal observe(LeaderTerm ofTerm) {
+    return (Journal) Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[] {Journal.class}, (proxy, method, arguments) -> {
           if (method.getName().equals("append") && journal == ofTerm) {
             cluster.onWrite.accept(this, (JournalRecord) arguments[0]);

@@ -2,8 +2,8 @@ package io.holdfast.simulation;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.client.call.CallMaker;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.host.Host;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.BatchedCall;
@@ -26,7 +26,6 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
-import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,18 +86,6 @@ final class TransactionRun {
         public void setMark(String next) {
           mark = next;
         }
-
-        /** As a proxy does. */
-        @Override
-        public Future<Long> call(NestedCall inner) {
-          ObjectCall asked = inner.toCall();
-          PromisedCall call = new PromisedCall(new CallData(CallTarget.of(asked.object()), asked.op(),
-              Arguments.of(asked.args()), Caller.anonymous(), Call.NO_DEADLINE, null, Origin.current()));
-          Promise<Value> here = ContextInternal.current().promise();
-          call.answer().onComplete(here);
-          Host.of(Vertx.currentContext().owner()).orElseThrow().router().call(call);
-          return here.future().map(inner::resultOf);
-        }
       });
     }
 
@@ -139,7 +126,10 @@ final class TransactionRun {
 
         @Override
         public Future<Long> call(NestedCall inner) {
-          return ask(inner.toCall()).map(inner::resultOf);
+          // A question begins no transaction, and has no place in the order of the other calls.
+          boolean asks = inner.act() == Act.READ && id.contains(".")
+              && OF_THREAD.get().calls.get(id).order() == Order.ONE_BY_ONE;
+          return asks ? ask(inner.toCall()).map(inner::resultOf) : super.call(inner);
         }
       });
     }
@@ -151,6 +141,23 @@ final class TransactionRun {
   }
 
   private abstract static class OnHost implements NestedCall.Stage {
+    /** As a proxy does. */
+    @Override
+    public Future<Long> call(NestedCall inner) {
+      ContextInternal context = ContextInternal.current();
+      Promise<Object> answer = context.promise();
+      Origin origin = Origin.current();
+      Origin.Expected expected = origin.scope().expect(answer, context);
+      origin = expected == null ? origin : origin.in(expected);
+      ObjectCall asked = inner.toCall();
+      PromisedCall call = new PromisedCall(new CallData(CallTarget.of(asked.object()), asked.op(),
+          Arguments.of(asked.args()), Caller.anonymous(), Call.NO_DEADLINE, null, origin));
+      call.answer().<Object>map(inner::resultOf).onComplete(CallMaker.promiseIn(origin, answer));
+      OF_THREAD.get().cluster.hosts().stream().filter(at -> at.vertx == context.owner())
+          .forEach(at -> at.host().router().call(call));
+      return answer.future().map(Long.class::cast);
+    }
+
     @Override
     public Future<Void> pause(int ms) {
       Promise<Void> over = ContextInternal.current().promise();
@@ -292,12 +299,13 @@ final class TransactionRun {
     // As the outermost caller, a durable object keeps its changes when it throws.
     boolean mustSucceed = callers.isEmpty() && object.equals(DURABLE);
     Act act = reads ? Act.READ : !mustSucceed && world.random.nextInt(8) == 0 ? Act.CHANGE_AND_THROW : Act.CHANGE;
-    Order order = callers.isEmpty() && !reads && world.random.nextInt(8) == 0 ? Order.WITHOUT_WAITING
+    Order order = world.random.nextInt(8) == 0 ? Order.WITHOUT_WAITING
         : world.any(List.of(Order.ONE_BY_ONE, Order.ALL_AT_ONCE));
     List<String> chain = Stream.concat(callers.stream(), Stream.of(object)).toList();
     List<NestedCall> inner = IntStream.range(0, world.random.nextInt(DEEPEST + 1 - callers.size()))
         .mapToObj(i -> draw(id + "." + i, chain, reads || world.random.nextInt(6) == 0,
-            mustSucceed || order == Order.WITHOUT_WAITING || world.random.nextInt(3) > 0)).toList();
+            mustSucceed || world.random.nextInt(3) > 0))
+        .filter(call -> order != Order.WITHOUT_WAITING || !call.fails()).toList(); // else timing decides who fails
     return noted(new NestedCall(id, object, act, world.random.nextInt(6) == 0 ? 1 + world.random.nextInt(10) : 0, order,
         inner, isCaught));
   }
@@ -322,7 +330,7 @@ final class TransactionRun {
 
   private Future<Long> send(SimulatedClient client, NestedCall call) {
     if (!call.object().isEmpty()) {
-      boolean hasKey = call.act() != Act.READ && world.random.nextInt(4) == 0;
+      boolean hasKey = call.act() != Act.READ && !call.object().equals(DURABLE) && world.random.nextInt(4) == 0;
       return client.call(hasKey ? new IdempotencyKey(call.id()) : null, call.object(), call.toCall().op(),
           Value.of(call.id())).map(call::resultOf);
     }
