@@ -17,6 +17,7 @@ import io.holdfast.object.paging.PageFault;
 import io.holdfast.object.session.KeptFailures;
 import io.holdfast.object.session.ObjectSession;
 import io.holdfast.object.session.ObjectSessions;
+import io.holdfast.object.transaction.BatchRun;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -45,7 +46,7 @@ final class CallChecks {
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw unlessRepeat(call, TurnQueue.passedBeforeItRan(call));
     }
-    if (call.idempotencyKey() != null && !(live.object instanceof UserObject)) {
+    if (call.idempotencyKey() != null && !(live.object instanceof UserObject) && !BatchRun.isOne(call)) {
       throw IdempotencyKey.refusalOf(call);
     }
     HoldfastException refusal = call.refusalOfTurn();
@@ -159,6 +160,7 @@ final class CallChecks {
    */
   boolean answersByKey(Call call, OperationModel operation) {
     Future<Optional<Replay>> found = lookingUp == call ? lookUp
+        : operation == BatchRun.MODEL ? turn.participant().replayOf(call, operation)
         : ((UserObject<?>) live.object).replayOf(call, operation);
     boolean isKnown = found.isComplete();
     lookingUp = isKnown ? null : call;

@@ -13,8 +13,9 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
-import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.reference.ReferenceHost;
+import io.holdfast.object.transaction.AnswerStore;
+import io.holdfast.object.transaction.BatchRun;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -75,6 +76,11 @@ public interface ObjectClient {
   /** For plain objects. */
   default ReferenceHost references() {
     throw new Unavailable("a test kit passes no objects by reference; deploy the object on a host");
+  }
+
+  /** Null if this host keeps no answers for the object's idempotency keys. */
+  default AnswerStore answers() {
+    return null;
   }
 
   /** For pools. */

@@ -9,6 +9,7 @@ import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -86,6 +87,11 @@ public interface ObjectEnvironment {
   /** The object has dropped something or failed to do it, which the operator has to know. On the object's context. */
   default void lost(Loss loss) {
     // nobody asks
+  }
+
+  /** Where the answers of its transactions are kept for idempotency keys; null if they are not. */
+  default AnswerStore answers() {
+    return null;
   }
 
   /** The object as a client of others. Callable from any thread. */

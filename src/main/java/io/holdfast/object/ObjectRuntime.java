@@ -37,6 +37,7 @@ import io.holdfast.object.session.ObjectSessions;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.session.SessionNotes;
 import io.holdfast.object.session.UsingSessions;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.value.DictValue;
@@ -262,6 +263,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
     OperationModel operation;
     try {
       admit(call);
+      if (InnerCall.asMade(call) instanceof AnswerStore.Addition) {
+        participant.enter((InnerCall) call, null);
+        return;
+      }
       if (object instanceof UserObject<?> user && !call.operation().equals(BatchRun.OPERATION)) {
         user.prepare(call);
         if (user.answersBesideTurns(call)) {
@@ -271,8 +276,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       operation = operationOf(call);
       if (call instanceof InnerCall inner && object instanceof UserObject && participant.staysOutside(inner)) {
         return; // only its class could tell
-      } else if (call.idempotencyKey() != null && (operation == null || isCommon(operation)
-          || operation == BatchRun.MODEL)) {
+      } else if (call.idempotencyKey() != null && (operation == null || isCommon(operation))) {
         throw IdempotencyKey.refusalOf(call);
       } else if (operation == null) {
         sessions.received(call.caller().session(), IntStream.range(0, call.arguments().size())
@@ -347,7 +351,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (own != null) {
       used();
       return live.type.model().overloadOf(own, call.arguments());
-    } else if (call.operation().equals(BatchRun.OF_ONE) && (call instanceof InnerCall || object instanceof UserObject)) {
+    } else if (call.operation().equals(BatchRun.OF_ONE)
+        && (call instanceof InnerCall || object instanceof UserObject || call.idempotencyKey() != null)) {
       used();
       return BatchRun.MODEL;
     } else if (call.operation().equals(BatchRun.OF_ONE) || ReferenceNames.childCalledBy(call.operation()) != null) {

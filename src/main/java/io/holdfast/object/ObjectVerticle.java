@@ -23,6 +23,7 @@ import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.Loss;
@@ -565,6 +566,11 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
       client = shared.clients().apply(this);
     }
     return client;
+  }
+
+  @Override
+  public AnswerStore answers() {
+    return client().answers();
   }
 
   /** Runs the action when the object ends or leaves this host. */

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Journal;
@@ -14,7 +15,10 @@ import io.holdfast.model.Guard;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.object.UserObject.Replay;
 import io.holdfast.object.paging.PageFault;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.transaction.CallFrame;
 import io.holdfast.object.transaction.Drafts;
@@ -30,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -45,6 +50,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Participant {
+  private record KeyedOutermost(Call call, OperationModel operation, AnswerStore store) {
+  }
+
   private final LiveObject live;
   private final Turn turn;
   private final TurnQueue turns;
@@ -58,6 +66,7 @@ public final class Participant {
   private CallFrame running; // whose code runs here; else null
   private Call standIn; // keeps the answer of a client's batch at a built-in object; else null
   private Map<String, Guard> guards = Map.of(); // by lock: the tokens that are stored with the commit
+  private volatile KeyedOutermost keyed; // null unless the outermost call has an idempotency key
   private InnerLine line; // null until an inner call has waited
 
   Participant(LiveObject live, Turn turn, CallChecks checks, Consumer<Call> runCall, Consumer<Runnable> runTurn) {
@@ -137,6 +146,8 @@ public final class Participant {
       }
       why = "it has '" + root.name() + "', too, and the journal keeps only one of them. The other would be lost alone; "
           + "make both durable, or none";
+    } else if (call.original instanceof AnswerStore.Addition) {
+      return false;
     } else if (live.object instanceof UserObject<?> user && !user.joinsTransactions()) {
       why = "it is an object of a plain class or of a worker, whose changes cannot be undone; call it alone";
     } else if (Joining.isCommon(live.type.model(), call) || call.isOfBatch() && BatchRun.isOne(call)
@@ -224,6 +235,9 @@ public final class Participant {
     running = null;
     if (operation == BatchRun.MODEL) {
       BatchRun.begin(call.frame, this::arriveAlone);
+    } else if (call.original instanceof AnswerStore.Addition addition) {
+      addition.addTo(drafts, call);
+      end(call.frame, Value.none(), null);
     } else if (drafts instanceof UndoneFacts facts) {
       runOperation(call, facts);
     } else {
@@ -258,6 +272,25 @@ public final class Participant {
 
   // ---------------------------------------------------------------- an outermost call begins
 
+  /** See {@link UserObject#replayOf}. An inner call needs no key, because it runs once with its outermost call. */
+  Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
+    AnswerStore store = call instanceof InnerCall ? null : live.host.answers();
+    if (store == null) {
+      throw IdempotencyKey.refusalOf(call);
+    }
+    keyed = operation.reads() ? null : new KeyedOutermost(call, operation, store);
+    return store.find(BatchRun.asCompared(call, operation), operation);
+  }
+
+  /** Lets the transaction store the answer of its outermost call, if that has an idempotency key. On any thread. */
+  public void keepAnswer(Transaction transaction, Value result, HoldfastException failure) {
+    KeyedOutermost own = keyed;
+    if (own != null && own.call == transaction.call) {
+      own.store.keep(transaction.outermost, BatchRun.asCompared(own.call, own.operation), own.operation, result,
+          failure);
+    }
+  }
+
   /** A user's code is about to run. Returns the origin of its calls. */
   Origin begin(Call call, OperationModel operation, Origin origin) {
     if (!(call instanceof InnerCall)) {
@@ -290,7 +323,7 @@ public final class Participant {
   /** A user's code has ended. If it has made calls that count, its changes become a draft, too. */
   void codeEnds(Call call) {
     if (running != null && running.call == call && member == null) {
-      Member own = running.transaction.afterOutermostCode();
+      Member own = running.transaction.afterOutermostCode(keyed != null && keyed.call == call);
       if (own == null) {
         running = null;
         holder = null;
@@ -318,6 +351,10 @@ public final class Participant {
     Member own = member;
     HoldfastException refusal = failure != null || frame.isOutermost() ? failure
         : InnerCall.asMade(frame.call).refusalOf(result);
+    if (frame.isOutermost() && (failure == null || drafts.outliveFailure()
+        && (failure instanceof Failed || drafts.count() > 0 || own.transaction.hasChanges()))) {
+      keepAnswer(own.transaction, result, failure);
+    }
     own.transaction.codeEnded(frame, own, drafts, !guards.isEmpty(), result, refusal);
     resume(() -> {
       own.transaction.advance(frame);
@@ -453,6 +490,7 @@ public final class Participant {
     drafts = null;
     running = null;
     standIn = null;
+    keyed = null;
     guards = Map.of();
     turns.reserve(null);
   }

@@ -58,6 +58,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     throw IdempotencyKey.refusalOf(call);
   }
 
+  /** As {@link #replayOf}, for an object whose transactions keep its answers elsewhere. */
+  protected final Future<Optional<Replay>> replayOfTransaction(Call call, OperationModel operation) {
+    return turn().participant().replayOf(call, operation);
+  }
+
   /** Comes before a call is matched with an operation. It may refuse the call, or {@linkplain #holdUntil hold} it. */
   protected void prepare(Call call) {
   }

@@ -1,5 +1,6 @@
 package io.holdfast.actor.run;
 
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.run.Commit.Change;
 import io.holdfast.actor.store.ActorData;
@@ -11,7 +12,9 @@ import io.holdfast.object.transaction.Drafts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +69,11 @@ final class ActorDrafts implements Drafts {
     }
   }
 
+  void addAnswer(Call call, Function<LoadedActor, KeyedCall.Kept> answer) {
+    long firstEvent = home.listeners() == null ? 0 : home.listeners().references.firstEventOfCall();
+    drafts.add(new Draft(call, all(), bytes(), answer.apply(home), firstEvent));
+  }
+
   /** Each draft has a copy of the earlier changes, so a long row of them would fill the heap. */
   private void forgetNeedless(Call now) {
     int at = drafts.size() - 2;
@@ -91,7 +99,7 @@ final class ActorDrafts implements Drafts {
         home.listeners().references.keepEvents(drafts.get(count).firstEvent);
       }
       drafts.subList(count, drafts.size()).clear();
-      home.code().forget();
+      Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
     }
   }
 
@@ -104,6 +112,8 @@ final class ActorDrafts implements Drafts {
   public void commit() {
     if (all() != null) {
       Commit.of(home, all(), answers().toList());
+    } else if (answers().findAny().isPresent()) {
+      new Commit(home, null, null).add(answers().map(KeyedCall.Kept::fact).toList());
     }
   }
 

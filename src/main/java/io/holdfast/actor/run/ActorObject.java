@@ -100,7 +100,7 @@ final class ActorObject extends FactObject {
     if (operation == StateEdit.operation(operation.name())) {
       throw IdempotencyKey.refusalOf(call);
     }
-    keyed = new KeyedCall(home, call, operation);
+    keyed = new KeyedCall(home, call, operation, true);
     return keyed.lookUp(drafts == null ? Stream.empty() : drafts.answers());
   }
 

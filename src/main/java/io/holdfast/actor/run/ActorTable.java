@@ -37,6 +37,7 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.loop.Loop;
 import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.CallFrame;
 import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.ActorDelays.Delay;
@@ -650,6 +651,20 @@ public final class ActorTable implements ServedTable {
       ActorCell cell = byName.get(name);
       return cell == null ? Future.succeededFuture(absent) : task.apply(shard.load(cell));
     })).compose(result -> result);
+  }
+
+  /** The same for a task that an operation waits for. Gives null if there is no such actor, and none is to be made. */
+  <T> Future<T> withActorOrNew(String name, boolean makes, Function<LoadedActor, Future<T>> task) {
+    ActorShard shard = shardOf(name);
+    return Future.future(done -> shard.loop.resume(() -> shard.bring(name).compose(inHeap -> {
+      requireOpen();
+      return makes || isInHeap(name) ? task.apply(shard.load(findOrAdd(name, shard))) : Future.<T>succeededFuture();
+    }).onComplete(done)));
+  }
+
+  @Override
+  public AnswerStore answersOf(String object) {
+    return TransactionAnswers.of(this, object);
   }
 
   /** For a test kit, whose loop runs nothing else while it looks at the result. */

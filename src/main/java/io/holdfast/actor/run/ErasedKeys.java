@@ -109,12 +109,6 @@ final class ErasedKeys {
 
   /** Gives null if there is none, and none is to be made. */
   private <T> Future<T> withTombstone(String of, boolean makes, Function<LoadedActor, Future<T>> task) {
-    String name = tombstoneOf(of);
-    ActorShard shard = table.shardOf(name);
-    return Future.future(done -> shard.loop.resume(() -> shard.bring(name).compose(inHeap -> {
-      table.requireOpen();
-      return makes || table.isInHeap(name) ? task.apply(shard.load(table.findOrAdd(name, shard)))
-          : Future.<T>succeededFuture();
-    }).onComplete(done)));
+    return table.withActorOrNew(tombstoneOf(of), makes, task);
   }
 }

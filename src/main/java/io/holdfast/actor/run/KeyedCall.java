@@ -12,6 +12,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.object.UserObject.Replay;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ClassSchema.CallSchema;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.ReadFor;
@@ -33,19 +34,23 @@ import java.util.stream.Stream;
 final class KeyedCall {
   final Call call;
   private final LoadedActor home;
+  private final boolean isOwn;
   private final boolean reads;
   private final String operation;
   private final CallSchema declared;
   private final String id;
   private final String fingerprint;
 
-  KeyedCall(LoadedActor home, Call call, OperationModel operation) {
+  /** @param isOwn false if the actor only keeps the answer, and the operation is none of its class */
+  KeyedCall(LoadedActor home, Call call, OperationModel operation, boolean isOwn) {
+    this.isOwn = isOwn;
     this.home = home;
     this.call = call;
     reads = operation.reads();
     id = CallFingerprint.idOf(call.author() == null ? "" : call.author().user(), call.idempotencyKey());
     this.operation = operation.name();
-    declared = home.actorClass().schema().map(schema -> schema.call(operation.name()))
+    declared = (isOwn ? home.actorClass().schema() : Optional.<ClassSchema>empty())
+        .map(schema -> schema.call(operation.name()))
         .orElseGet(() -> operation.plain() == null ? CallSchema.UNTYPED
             : new CallSchema(operation.versions().parameters(), Type.ANYTHING, List.of()));
     fingerprint = CallFingerprint.of(operation.name(), call.arguments(), declared.parameters());
@@ -77,7 +82,7 @@ final class KeyedCall {
     ReadPolicy reader = new ReadPolicy(ReadFor.KEPT_ANSWER,
         () -> versions().map(each -> each.getValue().result()).toList());
     // A Java class has left out what it does not declare before its answer was kept.
-    boolean isOfWorker = home.actorClass().fingerprint() == null;
+    boolean isOfWorker = isOwn && home.actorClass().fingerprint() == null;
     Value result = first.result() != null && isOfWorker && ShownResults.areNarrowed(call)
         ? ShownResults.narrowed(first.result(), declared.result(), Encoder.Undeclared.HIDDEN) : first.result();
     return Future.succeededFuture(Optional.of(new Replay(result == null ? null
@@ -90,7 +95,8 @@ final class KeyedCall {
 
   /** The operation in each known version of the class, with the name that it has there. */
   private Stream<Map.Entry<String, CallSchema>> versions() {
-    return home.knownSchemas().stream().flatMap(each -> each.operations().entrySet().stream())
+    return (isOwn ? home.knownSchemas().stream() : Stream.<ClassSchema>empty())
+        .flatMap(each -> each.operations().entrySet().stream())
         .filter(each -> each.getKey().equals(operation) || declared.formerly().contains(each.getKey())
             || each.getValue().formerly().contains(operation));
   }
@@ -130,6 +136,11 @@ final class KeyedCall {
     } catch (TooLarge inBothForms) {
       return kept(new FirstAnswer(fingerprint, ShownResults.whole(result), null));
     }
+  }
+
+  /** The same, or else the error if that is not null. */
+  Kept kept(Value result, HoldfastException failure) {
+    return failure == null ? succeeded(result) : kept(new FirstAnswer(fingerprint, null, failure, Optional.empty()));
   }
 
   private Kept kept(FirstAnswer answer) {

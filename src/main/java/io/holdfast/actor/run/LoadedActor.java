@@ -40,6 +40,7 @@ import io.holdfast.object.monitor.CallMeter;
 import io.holdfast.object.monitor.StallWatch;
 import io.holdfast.object.reference.KeyListeners;
 import io.holdfast.object.session.SessionLedger;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -362,6 +363,11 @@ public final class LoadedActor implements ActorSite {
   @Override
   public TurnStamp stamp(String operation, Author author) {
     return new TurnStamp(loop.wallMs(), operation, author == null ? Author.UNKNOWN : author);
+  }
+
+  @Override
+  public AnswerStore answers() {
+    return new TransactionAnswers(table, cell.name);
   }
 
   @Override

@@ -133,7 +133,7 @@ final class LinkMessage {
     if (call.origin() != null) {
       field(out, "origin").value(write(call.origin()));
     }
-    Author author = call.target().name().indexOf('/') > 0 ? made.author() : null;
+    Author author = call.target().name().isEmpty() ? null : made.author();
     if (author != null) {
       field(out, "by").raw('[').number(author.kind().ordinal()).raw(',').text(author.user()).raw(',')
           .text(author.name()).raw(']');

@@ -5,6 +5,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.model.Call;
 import io.holdfast.object.Clock;
+import io.holdfast.object.transaction.AnswerStore;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Iterator;
@@ -70,4 +71,7 @@ public interface ServedTable extends ExtensionTable {
   default Future<DeliveredMessages> deliveredBelow(long bound, Clock clock) {
     return Future.succeededFuture(new DeliveredMessages(bound, List.of(), true));
   }
+
+  /** Where an object of this partition keeps its answers for idempotency keys. */
+  AnswerStore answersOf(String object);
 }

@@ -15,6 +15,7 @@ import io.holdfast.object.ObjectClient;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.PoolHost;
 import io.holdfast.object.reference.ReferenceHost;
+import io.holdfast.object.transaction.AnswerStore;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +28,7 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
   /** After the host has started, the object must come back within this time. */
   private static final long LEASE_MS = 60_000;
 
+  private final ObjectVerticle object;
   private final Router router;
   private final Connections sessions;
   private final PauseRegistry pauses;
@@ -37,6 +39,7 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
 
   public CallingObject(ObjectVerticle object, Router router, Connections sessions, ReferenceHost references,
       PauseRegistry pauses) {
+    this.object = object;
     this.pauses = pauses;
     this.references = references;
     this.router = router;
@@ -105,6 +108,11 @@ public final class CallingObject implements ObjectClient, Session.Attachment {
   @Override
   public boolean pausesSchedules() {
     return pauses.current().has(Pauses.ALL);
+  }
+
+  @Override
+  public AnswerStore answers() {
+    return router.answersOf(object);
   }
 
   @Override

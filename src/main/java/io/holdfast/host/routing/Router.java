@@ -29,6 +29,7 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
@@ -120,10 +121,11 @@ public final class Router implements Routes {
     }
   }
 
-  /** Only calls of actors and of the host itself can change an actor, so the others do not pay for this. */
+  /** Only calls that can change an actor or have an idempotency key need it, so the others do not pay for this. */
   private void noteAuthor(Call call, Principal who) {
     String name = call.target().name();
-    if ((name.isEmpty() || name.indexOf('/') > 0) && call.author() == null) {
+    if (call.author() == null && (name.isEmpty() || name.indexOf('/') > 0 || call.idempotencyKey() != null
+        || BatchRun.isOne(call) || host.modelOfRecipe(name) != null)) {
       Call.Source source = call.source();
       String session = source == null ? call.caller().session() : source.session();
       call.madeBy(new Author(Author.AuthorKind.CLIENT, who.name(),
@@ -131,10 +133,9 @@ public final class Router implements Routes {
     }
   }
 
-  /** An object whose name only looks like that of an actor refuses the key itself. */
+  /** An object that takes no key refuses it itself. */
   private static boolean hasMisplacedKey(Call call) {
-    return call.idempotencyKey() != null && (ActorNames.type(call.target().name()) == null
-        || call.operation().equals(BatchRun.OPERATION));
+    return call.idempotencyKey() != null && call.target().name().isEmpty() && !isBatch(call);
   }
 
   private static boolean isBatch(Call call) {
@@ -326,6 +327,13 @@ public final class Router implements Routes {
     ObjectVerticle object = entry == null ? null : entry.verticle;
     String actor = entry == null ? ActorNames.type(name) : null;
     return object != null ? object.runtime().type().model() : actor == null ? null : extension.classes().model(actor);
+  }
+
+  /** Null if the answers would outlive the object, or this host runs no actors. */
+  AnswerStore answersOf(ObjectVerticle object) {
+    String name = object.runtime().name();
+    return !object.lasts() && objects.services().journal().durable() ? null
+        : extension.tableOf(directory.layout().partitionOf(name)).map(table -> table.answersOf(name)).orElse(null);
   }
 
   /** Starts to accept calls, after the journal was read. */

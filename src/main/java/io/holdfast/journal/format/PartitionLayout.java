@@ -72,8 +72,9 @@ public record PartitionLayout(long version, String cluster, int count, int copie
     if (!isDivided()) {
       return null;
     }
-    String tag = tagOf(name, 0);
-    if (tag == null && spreadsActor(name)) {
+    boolean isKeeper = name.startsWith(ActorNames.KEEPERS + "/");
+    String tag = tagOf(isKeeper ? ActorNames.unescape(name.substring(name.indexOf('/') + 1)) : name, 0);
+    if (tag == null && !isKeeper && spreadsActor(name)) {
       tag = tagOf(name, name.indexOf('/') + 1);
       if (tag == null) {
         return name;

@@ -19,6 +19,8 @@ public final class ActorNames {
   /** What a type may be called. */
   public static final Pattern TYPE = Pattern.compile("[a-z][a-z0-9_]{0,99}");
 
+  /** The type of the hidden actors that keep the answers of other objects. No class can have it. */
+  public static final String KEEPERS = "holdfast.answers";
   /**
    * A fixed list and no categories of Unicode, because those grow: a key must have the same name in every client and
    * version. {@code clients/contract/README.md} has it for clients.
@@ -77,6 +79,12 @@ public final class ActorNames {
         : ESCAPED.matcher(key).replaceAll(found -> BYTES.formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
   }
 
+  /** The key that a name has in this form. */
+  public static String unescape(String written) {
+    return ESCAPES.matcher(written).replaceAll(found ->
+        Matcher.quoteReplacement(new String(BYTES.parseHex(found.group()), StandardCharsets.UTF_8)));
+  }
+
   /** Whether it is ASCII that needs no escapes. Most keys are, and each load of an actor would pay for the patterns. */
   private static boolean isPlain(String key) {
     for (int i = 0; i < key.length(); i++) {
@@ -86,6 +94,12 @@ public final class ActorNames {
       }
     }
     return true;
+  }
+
+  /** The hidden actor that keeps the answers of this object. It has the object's tag, and so its partition. */
+  public static String keeperOf(String object, String hash) {
+    int end = object.startsWith("{") ? object.indexOf('}') : -1;
+    return of(KEEPERS, object.substring(0, end + 1) + hash);
   }
 
   /** What stands before the first slash; null if there is none. */
@@ -104,8 +118,7 @@ public final class ActorNames {
       Names.requireValid(name);
       return written;
     }
-    String key = ESCAPES.matcher(written).replaceAll(found ->
-        Matcher.quoteReplacement(new String(BYTES.parseHex(found.group()), StandardCharsets.UTF_8)));
+    String key = unescape(written);
     String right = of(type(name), key);
     if (!right.equals(name)) {
       throw new BadArguments("this is not the name of an actor: with that key it is '" + right + "'. Write % and what "

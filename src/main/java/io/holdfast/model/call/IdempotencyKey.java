@@ -29,10 +29,10 @@ public record IdempotencyKey(String text) {
     }
   }
 
-  /** Returns the error for a call that has a key, but is no operation of an actor's class. */
+  /** Returns the error for a call that has a key, but cannot take one. */
   public static BadArguments refusalOf(Call call) {
-    return new BadArguments(call + " did not run: only the operations of an actor's class take an idempotency key; "
-        + "leave the key out");
+    return new BadArguments(call + " did not run: only the methods of actors, keys and durable objects take an "
+        + "idempotency key, and so do batches of durable objects; put the call into a batch, or leave the key out");
   }
 
   /** Returns the error for a call whose key the actor knows with another operation or other arguments. */

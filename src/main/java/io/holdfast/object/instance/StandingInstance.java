@@ -718,6 +718,11 @@ public final class StandingInstance extends DescribedInstance {
   }
 
   @Override
+  protected Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
+    return joinsTransactions() ? replayOfTransaction(call, operation) : super.replayOf(call, operation);
+  }
+
+  @Override
   protected Drafts drafts() {
     drafts = new StateDrafts();
     return drafts;

@@ -70,7 +70,7 @@ public final class BatchRun {
     this.frame = frame;
     batch = frame.call;
     routes = batch.others() != null ? batch.others() : ownObject;
-    calls = batch.operation().equals(OPERATION) ? callsOf(batch.arguments()) : callsOfOne(batch);
+    calls = callsIn(batch);
     CallBatch.requireFew(calls.size());
     passedOn = calls.stream().flatMap(call -> call.use().stream()).flatMap(List::stream).map(Use::result)
         .collect(Collectors.toSet());
@@ -111,6 +111,23 @@ public final class BatchRun {
             return batch.confirms();
           }
         };
+  }
+
+  /** The call as its repeats must match it. Some clients name the incarnations of a batch's objects, and some not. */
+  public static Call asCompared(Call call, OperationModel operation) {
+    if (operation != MODEL) {
+      return call;
+    }
+    List<BatchedCall> calls = callsIn(call).stream().map(one -> new BatchedCall(one.object(), one.op(),
+        Arguments.of(one.args()).size() == 0 ? Value.none() : one.args(), one.use().filter(uses -> !uses.isEmpty()),
+        one.must(), Optional.empty())).toList();
+    Call compared = new PromisedCall(call.data().asking(call.target(), OF_ONE, arguments(calls)));
+    compared.madeBy(call.author());
+    return compared;
+  }
+
+  private static List<BatchedCall> callsIn(Call batch) {
+    return batch.operation().equals(OPERATION) ? callsOf(batch.arguments()) : callsOfOne(batch);
   }
 
   @SuppressWarnings("unchecked") // what the declaration says
@@ -164,6 +181,9 @@ public final class BatchRun {
     if (index == calls.size()) {
       ListValue all = new ListValue(results);
       HoldfastException refusal = InnerCall.asMade(batch).refusalOf(all);
+      if (refusal == null && frame.isOutermost()) {
+        frame.object.keepAnswer(frame.transaction, all, null);
+      }
       frame.transaction.batchEnded(frame, all, refusal);
       return;
     }

@@ -223,8 +223,15 @@ public final class Transaction {
     return member;
   }
 
-  /** The code of the outermost call has ended. Returns the root as a member, or null if the call is alone. */
-  public synchronized Member afterOutermostCode() {
+  /**
+   * The code of the outermost call has ended. Returns the root as a member, or null if the call is alone.
+   *
+   * @param keepsAnswer whether it is about to store its answer in another object
+   */
+  public synchronized Member afterOutermostCode(boolean keepsAnswer) {
+    if (keepsAnswer) {
+      return open();
+    }
     boolean isAlone = phase == Phase.ALONE || phase == Phase.OPEN && members.size() == 1 && outermost.active == null
         && outermost.uncaught == null && outermost.expected == 0
         && (outermost.queued == null || outermost.queued.isEmpty());
@@ -252,6 +259,12 @@ public final class Transaction {
     member.mayWrite |= hasOtherFacts || drafts.hasFacts();
     bytes += drafts.bytes() - member.bytes;
     member.bytes = drafts.bytes();
+  }
+
+  /** Whether an inner call has changed something, or may yet do so. */
+  public synchronized boolean hasChanges() {
+    return outermost.active != null || outermost.queued != null && !outermost.queued.isEmpty()
+        || members.stream().anyMatch(member -> member.drafts > 0);
   }
 
   /** A batch has made its last call. */
