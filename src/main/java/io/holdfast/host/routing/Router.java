@@ -308,7 +308,9 @@ public final class Router implements Routes {
   public Future<Value> read(CallData question) {
     return host.find(question.target().name()).compose(found -> {
       ObjectVerticle running = objects.running(found.name());
-      TypeModel model = running != null ? running.runtime().type().model() : host.model(found);
+      TypeModel own = running == null ? null : running.runtime().type().model();
+      // A durable object has no operations between two instances, as after a transaction was taken back.
+      TypeModel model = own == null || own.operations().isEmpty() ? host.model(found) : own;
       OperationModel operation = model == null ? null : CommonNames.ownOperation(model, question);
       operation = operation != null ? operation : ObjectOperations.MODEL.find(question.operation());
       operation = operation != null || model == null ? operation : model.operation(question.operation());
