@@ -329,12 +329,12 @@ final class TransactionRun {
   }
 
   private Future<Long> send(SimulatedClient client, NestedCall call) {
+    IdempotencyKey key = world.random.nextInt(4) == 0 ? new IdempotencyKey(call.id()) : null;
     if (!call.object().isEmpty()) {
-      boolean hasKey = call.act() != Act.READ && !call.object().equals(DURABLE) && world.random.nextInt(4) == 0;
-      return client.call(hasKey ? new IdempotencyKey(call.id()) : null, call.object(), call.toCall().op(),
-          Value.of(call.id())).map(call::resultOf);
+      return client.call(call.act() == Act.READ ? null : key, call.object(), call.toCall().op(), Value.of(call.id()))
+          .map(call::resultOf);
     }
-    return client.call("", "batch", JavaValues.toValue(call.calls().stream().map(NestedCall::toCall).map(each ->
+    return client.call(key, "", "batch", JavaValues.toValue(call.calls().stream().map(NestedCall::toCall).map(each ->
         new BatchedCall(each.object(), each.op(), each.args(), Optional.empty(), Optional.empty(), Optional.empty()))
         .toList())).map(all -> IntStream.range(0, call.calls().size())
             .mapToLong(i -> call.calls().get(i).resultOf(((ListValue) all).items().get(i)))
