@@ -162,6 +162,14 @@ class RevertTransactionsTest {
   }
 
   @Test
+  void aRevertedTransferRunsAgainWithItsIdempotencyKey() throws Exception {
+    objects.idempotent(account("a"), "order 7").transfer("b", 30).await();
+    revert(0, "account/");
+    objects.idempotent(account("a"), "order 7").transfer("b", 30).await();
+    assertThat(balances()).containsExactly(70L, 130L, 100L);
+  }
+
+  @Test
   void aTransactionWithAQueueIsNeverReverted() throws Exception {
     objects.host().create("queue", Optional.of("payouts"), DictValue.of()).await();
     account("a").payOut(30).await();

@@ -3,9 +3,12 @@ package io.holdfast.actor.history;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ChangeTransaction;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,7 +22,7 @@ final class TurnReplay extends HistorySieve {
   private final Touched touched;
   private final Consumer<TurnPiece> taker;
   private List<StoredRecord.Turn> knownBatch;
-  private List<StoredRecord.Turn> members; // this and the next: of that batch
+  private Map<Long, String> members; // their names by incarnation. This and the next are of that batch
   private List<String> operations;
 
   /** A snapshot has replaced the log since the survey. */
@@ -78,19 +81,29 @@ final class TurnReplay extends HistorySieve {
     actor.save(record instanceof Dropped);
   }
 
+  /** The hidden actor that keeps the answers of an object is nobody's partner. */
   private Optional<ChangeTransaction> transactionOf(StoredRecord own) {
     if (batch() != knownBatch) {
       knownBatch = batch();
-      members = knownBatch.stream().filter(RawFacts::changesObject).toList();
-      operations = members.stream().map(StoredRecord.Turn::stamp).filter(Objects::nonNull).map(ShownTurn::operationOf)
+      members = new LinkedHashMap<>();
+      List<StoredRecord.Turn> changes = knownBatch.stream().filter(RawFacts::changesObject)
+          .filter(turn -> !nameOf(turn).startsWith(ActorNames.KEEPERS + "/")).toList();
+      changes.forEach(turn -> members.put(turn.incarnation(), nameOf(turn)));
+      operations = changes.stream().map(StoredRecord.Turn::stamp).filter(Objects::nonNull).map(ShownTurn::operationOf)
           .distinct().toList();
     }
-    if (members.size() < 2 || !RawFacts.changesObject(own)) {
+    String name = members.get(own.incarnation());
+    if (members.size() < 2 || name == null) {
       return Optional.empty();
     }
-    List<String> partners = members.stream().filter(turn -> turn != own).limit(ChangeTransaction.MOST_PARTNERS)
-        .map(turn -> scan.scratch.get(NAME + turn.incarnation())).filter(Objects::nonNull)
-        .map(name -> new String(name, StandardCharsets.UTF_8)).toList();
-    return Optional.of(new ChangeTransaction(index() + "-" + firstOfBatch(), members.size(), partners, operations));
+    return Optional.of(new ChangeTransaction(index() + "-" + firstOfBatch(), members.size(), members.values().stream()
+        .filter(other -> !other.equals(name) && !other.isEmpty()).limit(ChangeTransaction.MOST_PARTNERS).toList(),
+        operations));
+  }
+
+  /** Empty for an object that was dropped while a snapshot was written. */
+  private String nameOf(StoredRecord record) {
+    byte[] name = scan.scratch.get(NAME + record.incarnation());
+    return name == null ? "" : new String(name, StandardCharsets.UTF_8);
   }
 }

@@ -30,6 +30,7 @@ import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.kit.Portable;
 import io.holdfast.model.Wait;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Author;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ChangeTransaction;
@@ -275,13 +276,14 @@ class HistoryReaderTest {
     WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE)
         .add(false, new Made("a/2", 200, FactObject.STORED.name(), DictValue.of()))
         .add(false, new Made("jobs", 300, "queue", DictValue.of()))
+        .add(false, new Made(ActorNames.KEEPERS + "/x", 500, FactObject.STORED.name(), DictValue.of()))
         .batch(share(100, 1, "pay", 10), share(200, 1, "take", 12), share(300, 1, "", 0), onlyAnswers)
-        .batch(onlyAnswers, share(100, 2, "pay", 20));
+        .batch(onlyAnswers, share(100, 2, "pay", 20), share(500, 1, "", 0));
     for (boolean reverse : List.of(false, true)) {
       assertThat(changes(pages(log, "a/*", reverse, 1, TINY), reverse)).map(List::getFirst)
           .map(change -> change.actor() + " " + change.timeMs() + " " + change.transaction().map(its ->
               its.id() + " " + its.objects() + its.partners() + its.operations()).orElse("alone"))
-          .containsExactly("a/1 12 3-1 3[a/2, jobs][pay, take]", "a/2 12 3-1 3[a/1, jobs][pay, take]", "a/1 20 alone");
+          .containsExactly("a/1 12 4-1 3[a/2, jobs][pay, take]", "a/2 12 4-1 3[a/1, jobs][pay, take]", "a/1 20 alone");
     }
     assertThat(log.page().changes().getFirst().transaction().orElseThrow().partners()).containsExactly("a/2", "jobs");
   }
