@@ -143,6 +143,14 @@ class RevertTransactionsTest {
     assertThat(balances()).containsExactly(100L, 100L, 100L);
   }
 
+  @Test
+  void aBatchWhoseFirstActorOnlyKeepsTheAnswerGoesBackWithThatActor() throws Exception {
+    objects.idempotent(objects.host(), "order 8").batch(List.of(deposit("a", 0), deposit("b", -5), deposit("c", 5)))
+        .await();
+    revert(0, "account/");
+    assertThat(balances()).containsExactly(100L, 100L, 100L);
+  }
+
   private static BatchedCall deposit(String key, long amount) {
     return new BatchedCall("account/" + key, "deposit", Value.list(Value.of(amount)), Optional.empty(),
         Optional.empty(), Optional.empty());

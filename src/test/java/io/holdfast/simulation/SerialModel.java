@@ -1,13 +1,16 @@
 package io.holdfast.simulation;
 
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.StoredRecord;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,6 +31,7 @@ final class SerialModel {
   private final Map<String, Future<Long>> results = new HashMap<>(); // of the committed transactions
   /** What the log still has to bring of the latest transaction. */
   private final Map<String, String> missing = new TreeMap<>();
+  private final Set<String> written = new HashSet<>();
   private String latest;
 
   /** @param calls by their ids */
@@ -72,6 +76,13 @@ final class SerialModel {
         return run(inner, own);
       }
     }).onSuccess(result -> marks.putAll(own));
+  }
+
+  /** The records of one entry are committed together, so only a leader's writes show where a record ends. */
+  void written(String term, JournalRecord record) {
+    MARK.matcher(new String(RecordCodec.encode(record), StandardCharsets.ISO_8859_1)).results()
+        .map(mark -> mark.group(1)).distinct()
+        .forEach(id -> world.require(written.add(id + " in " + term), () -> id + " is not one record"));
   }
 
   void committed(StoredRecord record) {

@@ -185,6 +185,7 @@ final class TransactionRun {
     options = new DeploymentOptions()
         .setThreadingModel(world.any(List.of(ThreadingModel.EVENT_LOOP, ThreadingModel.WORKER)));
     cluster.letsCallsGoOn = world.random.nextBoolean();
+    cluster.onWrite = (log, record) -> model.written(log.host + " " + cluster.consensus.term(), record);
     cluster.promises.watch(model::committed);
     scene.refusals.add(call -> true); // a class is deployed only after its host has started
     OF_THREAD.set(this);

@@ -122,7 +122,7 @@ public abstract class RecordSieve implements PastEntries.Reader {
     firstOfBatch = ordinal + 1;
     for (int i = 0; i < heads.size(); i++) {
       ordinal++;
-      if (wantsChange(heads.get(i).incarnation, heads.get(i).timeMs == UNSTAMPED ? UNSTAMPED : timeMs)) {
+      if (wantsChange(heads.get(i).incarnation, timeMs)) {
         batch = batch.isEmpty() ? turns.stream().map(turn -> decodedAt(timeMs, turn)).toList() : batch;
         take(batch.get(i), turns.get(i).length);
       }
