@@ -36,6 +36,7 @@ record CommonOperations(LiveObject live, Turn turn, ObjectState state, ObjectSes
       throw new BadArguments("'most' must be 1 to " + MOST_LISTED + ", not " + most);
     }
     Who held = live.object instanceof UserObject<?> user ? user.whoAwaits(most) : null;
+    held = held == null && turn.participant().isMember() ? turn.participant().who(most) : held;
     return Future.succeededFuture(held != null ? held : live.used(turn.parked(), most).who(most, live.host.sessions()));
   }
 

@@ -79,7 +79,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Under overload, each call begins just before its deadline. Without more time, all would end as Unknown. */
   private static final long LATE_START_MS = 250;
   private static final String DROP = "drop";
-  private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
+  private static final String WHO = "who";
+  private static final Set<String> LOOKS = Set.of("describe", WHO, "facts");
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
   public static final String RECEIVED = "$received";
 
@@ -171,6 +172,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     } else if (turns.pending() != null && (call.operation().equals(DROP) || mayLookMeanwhile(call))) {
       decide(call); // it does not wait for an operation that may never finish; after a drop, that fails with Unknown
       turn.close();
+    } else if (participant.isMember() && call.operation().equals(WHO) && mayLook(call)) {
+      tellWho(call);
     } else if (!participant.refusesAsCycle(call)) {
       turns.call(call);
     }
@@ -181,9 +184,24 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   private boolean mayLookMeanwhile(Call call) {
+    return mayLook(call) && object instanceof UserObject<?> user && user.whoAwaits(1) != null;
+  }
+
+  private boolean mayLook(Call call) {
     return LOOKS.contains(call.operation()) && call.guard() == null && !(call.sender() instanceof Sender.Outbox)
-        && CommonNames.ownOperation(live.type.model(), call.data()) == null
-        && object instanceof UserObject<?> user && user.whoAwaits(1) != null;
+        && CommonNames.ownOperation(live.type.model(), call.data()) == null;
+  }
+
+  /** Without a turn, because that of the transaction is open. */
+  private void tellWho(Call call) {
+    OperationModel who = ObjectOperations.MODEL.operation(WHO);
+    try {
+      CommonNames.requireUnmistaken(live.type.model(), call.data());
+      call.succeed(who.resultValue(((Future<?>) who.run(new CommonOperations(live, turn, state, sessions, expiry),
+          who.input(call.arguments()))).result()));
+    } catch (Throwable refused) {
+      call.fail(Failures.of(refused));
+    }
   }
 
   /** It is the call's turn. */

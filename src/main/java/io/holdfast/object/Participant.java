@@ -17,6 +17,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.object.UserObject.Replay;
+import io.holdfast.object.monitor.RunningCall;
 import io.holdfast.object.paging.PageFault;
 import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
@@ -27,6 +28,7 @@ import io.holdfast.object.transaction.Joining;
 import io.holdfast.object.transaction.Member;
 import io.holdfast.object.transaction.Transaction;
 import io.holdfast.object.transaction.UndoneFacts;
+import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -63,6 +65,7 @@ public final class Participant {
   private volatile Transaction holder; // null for none. The root has it before it is a member
   private Member member; // this and the next: null unless it is one
   private Drafts drafts;
+  private long sinceMs; // when it became one
   private CallFrame running; // whose code runs here; else null
   private Call standIn; // keeps the answer of a client's batch at a built-in object; else null
   private Map<String, Guard> guards = Map.of(); // by lock: the tokens that are stored with the commit
@@ -114,6 +117,12 @@ public final class Participant {
   /** The inner calls that wait for it. */
   Stream<UserObject.Queued> waiting() {
     return line == null ? Stream.empty() : line.calls();
+  }
+
+  /** Who holds it as a member, and who waits. */
+  Who who(int most) {
+    return RunningCall.who("the transaction of " + holder.label(), sinceMs, Stream.concat(waiting(), turns.calls()),
+        most, live.host, call -> RunningCall.callerOf(call, live.host));
   }
 
   // ---------------------------------------------------------------- an inner call comes
@@ -265,6 +274,7 @@ public final class Participant {
 
   private void become(Member own, Call call) {
     member = own;
+    sinceMs = clock().nowMs();
     holder = own.transaction;
     turns.reserve(own.transaction.root == this ? own.transaction.call : call);
     drafts = live.object instanceof UserObject<?> user ? user.drafts() : new UndoneFacts(live, turn, call);

@@ -52,6 +52,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.overview.StateReader;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
@@ -304,8 +305,9 @@ public final class HostedActors implements OnDemandObjects {
   }
 
   @Override
-  public Stream<Stuck> findings() {
-    return Stream.concat(tables().stream().flatMap(ActorTable::oldExceptions), classes.findings(clock.nowMs()));
+  public Stream<Stuck> findings(Thresholds thresholds) {
+    return Stream.concat(tables().stream().flatMap(table -> table.findings(thresholds)),
+        classes.findings(clock.nowMs()));
   }
 
   @Override

@@ -45,6 +45,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.system.FileFailure;
 import io.holdfast.system.MappedIterator;
 import io.holdfast.system.StopSteps;
@@ -481,9 +482,10 @@ public final class ActorTable implements ServedTable {
     return shards.stream().flatMap(shard -> shard.stalls.waits());
   }
 
-  /** The repeats that have lately got an exception of replaced code. */
-  public Stream<Stuck> oldExceptions() {
-    return oldExceptions.findings(firstLoop().nowMs()).stream();
+  /** The repeats that have lately got an exception of replaced code, and the slow transactions. */
+  public Stream<Stuck> findings(Thresholds thresholds) {
+    return Stream.concat(oldExceptions.findings(firstLoop().nowMs()).stream(),
+        shards.stream().flatMap(shard -> shard.stalls.slowTransactions(thresholds)));
   }
 
   @Override

@@ -195,7 +195,7 @@ public final class HostOverview {
         extension.use(), problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
             found.values().stream().flatMap(object -> object.stuck().stream()), inUse.stalls(options.getStuck()),
-            extension.findings(), extension.problemsOfDisk().map(text ->
+            extension.findings(options.getStuck()), extension.problemsOfDisk().map(text ->
                 new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0, Finding.DISK.key(),
                     Optional.empty())),
             withoutUsers(itself), otherCluster(), certificates.findings(itself)).flatMap(some -> some).toList(),

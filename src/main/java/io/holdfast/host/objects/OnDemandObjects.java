@@ -9,6 +9,7 @@ import io.holdfast.object.PoolHost;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Overview.Thresholds;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,7 @@ public interface OnDemandObjects {
     return Stream.empty();
   }
 
-  default Stream<Stuck> findings() {
+  default Stream<Stuck> findings(Thresholds thresholds) {
     return Stream.empty();
   }
 

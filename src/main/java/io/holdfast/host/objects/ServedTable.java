@@ -72,6 +72,8 @@ public interface ServedTable extends ExtensionTable {
     return Future.succeededFuture(new DeliveredMessages(bound, List.of(), true));
   }
 
-  /** Where an object of this partition keeps its answers for idempotency keys. */
-  AnswerStore answersOf(String object);
+  /** Where an object of this partition keeps its answers for idempotency keys; null for nowhere. */
+  default AnswerStore answersOf(String object) {
+    return null;
+  }
 }

@@ -77,7 +77,8 @@ final class InnerRoutes implements Consumer<Call> {
     PartitionLayout layout = directory.layout();
     if (inner.isOfBatch() && !Objects.equals(layout.keyOf(name), layout.keyOf(inner.batchName()))) {
       call.fail(new BadArguments("'" + inner.batchName() + "' and '" + name + "' are not bound to be in the same "
-          + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with one"));
+          + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with "
+          + "one"));
     } else if (layout.partitionOf(name) != layout.partitionOf(root.name())) {
       inOtherPartition(inner, root);
     } else if (name.isEmpty()) {

@@ -79,8 +79,8 @@ public final class ObjectsInUse {
 
   /** The methods of plain objects that hang, also on an event loop that is blocked. */
   public Stream<Stuck> stalls(Overview.Thresholds thresholds) {
-    return watches.values().stream().flatMap(watch -> watch.stalls().stream())
-        .filter(call -> ActorUse.Stall.of(call).isStuck(thresholds));
+    return watches.values().stream().flatMap(watch -> Stream.concat(watch.slowTransactions(thresholds),
+        watch.stalls().stream().filter(call -> ActorUse.Stall.of(call).isStuck(thresholds))));
   }
 
   /** On the event loop. */

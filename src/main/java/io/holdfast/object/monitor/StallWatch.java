@@ -7,6 +7,7 @@ import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.system.LogText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -31,6 +33,8 @@ public final class StallWatch<R extends RunningCall> {
   public static final long NOTABLE_MS = 1_000;
   /** Of each type, in the overview, and in the log at a time. */
   private static final int MOST_SHOWN = 3;
+  /** A transaction keeps several objects from their callers, and its limit ends it before it would count as stuck. */
+  private static final long SLOW_TRANSACTION_MS = 5_000;
   private static final long NEVER = Long.MAX_VALUE;
   private static final int MOST_BEHIND = 10_000;
 
@@ -153,15 +157,21 @@ public final class StallWatch<R extends RunningCall> {
     return all;
   }
 
+  private Stream<Stuck> shown(Predicate<R> which) {
+    return shown.entrySet().stream().filter(each -> !each.getKey().isOver && which.test(each.getKey()))
+        .map(each -> each.getKey().kind(false).with(List.of(each.getValue().actor()), List.of(),
+            each.getValue().text(), each.getKey().ageMs(), each.getValue().waits()));
+  }
+
+  /** The operations of slow transactions, unless they count as stuck anyway. Callable from any thread. */
+  public Stream<Stuck> slowTransactions(Thresholds thresholds) {
+    return shown(operation -> operation.ageMs() >= SLOW_TRANSACTION_MS && operation.holdsUpTransaction())
+        .filter(call -> !Stall.of(call).isStuck(thresholds));
+  }
+
   /** Callable from any thread, also while the loop is blocked. */
   public List<Stuck> stalls() {
-    List<Stuck> all = new ArrayList<>();
-    shown.forEach((operation, stall) -> {
-      if (!operation.isOver) {
-        all.add(operation.kind(false).with(List.of(stall.actor()), List.of(), stall.text(), operation.ageMs(),
-            stall.waits()));
-      }
-    });
+    List<Stuck> all = new ArrayList<>(shown(any -> true).toList());
     blocked().stream().filter(one -> !shown.containsKey(one)).limit(MOST_SHOWN).forEach(one -> {
       boolean hasLoop = one == onLoop;
       String text = one.whyBlocked(hasLoop);

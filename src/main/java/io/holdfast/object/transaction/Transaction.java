@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
+import io.holdfast.model.Names;
 import io.holdfast.model.Origin;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
@@ -29,9 +30,10 @@ public final class Transaction {
   public static final int MOST_OBJECTS = 10_000;
   public static final int MOST_CALLS = 100_000;
   public static final long MOST_BYTES = 32 << 20;
-  /** From when it first holds a second object. */
+  /** From its first inner call on. */
   public static final long LONGEST_MS = 30_000;
 
+  private static final int MOST_NAMED = 5;
   private static final AtomicLong AGES = new AtomicLong();
   private static final Runnable NOTHING = () -> { };
 
@@ -180,7 +182,7 @@ public final class Transaction {
   public boolean waitFor(Participant object) {
     awaited = object;
     wins = 0;
-    Deadlocks.resolve(this);
+    WaitCycles.resolve(this);
     return isOpen();
   }
 
@@ -203,6 +205,7 @@ public final class Transaction {
         Member own = member != null ? member : join(object);
         inner.frame.object = object;
         savepoints.add(new Savepoint(own, own.drafts));
+        limit = limit != null ? limit : object.clock().after(LONGEST_MS, this::timeOut);
         return own;
       }
       refusal = toTakeBack(tooLarge(MOST_OBJECTS + " objects"));
@@ -211,15 +214,15 @@ public final class Transaction {
     return null;
   }
 
+  private void timeOut() {
+    takeBack(new Timeout(label() + " had no effect: it has held objects for " + LONGEST_MS / 1000 + " s, the limit of "
+        + "a transaction. Do slow work before its first call, or in a task"));
+  }
+
   private Member join(Participant object) {
     Member member = new Member(this, object);
     member.seen = object.lastKept();
     members.add(member);
-    if (limit == null) {
-      limit = object.clock().after(LONGEST_MS, () -> takeBack(new Timeout(call + " had no effect: it has held other "
-          + "objects for " + LONGEST_MS / 1000 + " s, the limit of a transaction. Do slow work before its first call, "
-          + "or in a task")));
-    }
     return member;
   }
 
@@ -368,6 +371,34 @@ public final class Transaction {
       }
     }
     return null;
+  }
+
+  // ---------------------------------------------------------------- for the operator
+
+  /** Its outermost call. The name of an anonymous object is a capability, so this leaves that out. */
+  public String label() {
+    return shown(root) + "." + call.operation().replace("$", "");
+  }
+
+  private static String shown(Participant object) {
+    return Names.isAnonymous(object.name()) ? "~" : object.name();
+  }
+
+  /** Whether it holds or wants more than its root. */
+  public synchronized boolean involvesOthers() {
+    return members.size() > 1 || awaited != null;
+  }
+
+  /** What a call that hangs waits for, and what it keeps from others. Each sentence begins with a full stop. */
+  public synchronized String sentences(CallFrame frame) {
+    Participant wanted = awaited;
+    Transaction holder = wanted == null ? null : wanted.holder();
+    List<String> held = members.stream().filter(member -> member.object != frame.object)
+        .map(member -> shown(member.object)).toList();
+    return (frame.active == null ? "" : wanted == null ? ". It waits for its call of " + frame.active.operation()
+        : ". It waits for " + shown(wanted) + (holder == null ? "" : ", which " + holder.label() + " holds"))
+        + (held.isEmpty() ? "" : ". Its transaction also holds " + String.join(", ", held.subList(0,
+            Math.min(MOST_NAMED, held.size()))) + (held.size() > MOST_NAMED ? ", and others" : ""));
   }
 
   // ---------------------------------------------------------------- all or nothing

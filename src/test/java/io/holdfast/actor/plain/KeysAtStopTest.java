@@ -24,6 +24,7 @@ class KeysAtStopTest {
   Path data;
   @Closing
   KeptHost kept;
+  private final CountDownLatch firstHalf = new CountDownLatch(1);
 
   public interface PurseView {
     int add(int amount);
@@ -32,9 +33,11 @@ class KeysAtStopTest {
   public static class Purse {
     private final transient SharedObjects objects;
     private final transient CountDownLatch stopHasBegun;
+    private final transient CountDownLatch firstHalf;
     private int balance;
 
-    Purse(SharedObjects objects, CountDownLatch stopHasBegun) {
+    Purse(SharedObjects objects, CountDownLatch firstHalf, CountDownLatch stopHasBegun) {
+      this.firstHalf = firstHalf;
       this.objects = objects;
       this.stopHasBegun = stopHasBegun;
     }
@@ -42,6 +45,7 @@ class KeysAtStopTest {
     public int pay(String payee) throws InterruptedException {
       PurseView other = objects.blocking().existing(PurseView.class, payee);
       other.add(1);
+      firstHalf.countDown();
       stopHasBegun.await();
       other.add(1);
       return add(-2);
@@ -56,8 +60,9 @@ class KeysAtStopTest {
     kept = KeptHost.start(data);
     Vertx vertx = kept.host().vertx();
     SharedObjects objects = await(SharedObjects.connect(vertx));
-    await(vertx.deployVerticle(SharedVerticle.perKey("purse", Purse.class, key -> new Purse(objects, stopHasBegun))
-        .without("objects", "stopHasBegun"), new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
+    await(vertx.deployVerticle(SharedVerticle.perKey("purse", Purse.class,
+        key -> new Purse(objects, firstHalf, stopHasBegun)).without("objects", "firstHalf", "stopHasBegun"),
+        new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
     return objects;
   }
 
@@ -65,7 +70,7 @@ class KeysAtStopTest {
   void aTransferIsWholeAfterTheRestart() {
     CountDownLatch stopHasBegun = new CountDownLatch(1);
     Future<Value> paid = start(stopHasBegun).call("purse/ann", "pay", "purse/bob");
-    until("the first half", () -> kept.call("purse/bob", "add", 0).equals(Value.of(1)));
+    until("the first half", () -> firstHalf.getCount() == 0);
 
     Future<Void> stopped = kept.host().stop();
     stopHasBegun.countDown();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** An account that runs small scripts, as a key or as a durable object. */
@@ -26,12 +27,26 @@ public class Account {
   private final transient World world;
   private final transient Self<Account> self; // null in a durable object
   private final transient Entries<Long, String> lines;
+  private final List<Consumer<String>> listeners = new ArrayList<>();
   private long cents;
 
   Account(World world, Self<Account> self) {
     this.world = world;
     this.self = self;
     lines = self == null ? null : self.entries("lines", Long.class, String.class);
+  }
+
+  /** A blocking view. */
+  public interface Blocking {
+    void run(List<Step> steps);
+  }
+
+  public void listen(Consumer<String> listener) {
+    listeners.add(listener);
+  }
+
+  public void unlisten(Consumer<String> listener) {
+    listeners.remove(listener);
   }
 
   public long cents() {
@@ -68,6 +83,11 @@ public class Account {
       }
       case "try" -> {
         return call(step).otherwiseEmpty();
+      }
+      case "block" -> world.objects.existing(Blocking.class, step.target).run(step.inner);
+      case "tell" -> listeners.forEach(listener -> listener.accept(step.target));
+      case "batch" -> {
+        return world.objects.together(calls -> calls.of(world.objects.counter(step.target)).add(step.amount));
       }
       case "start" -> call(step);
       case "all" -> {

@@ -3,6 +3,7 @@ package io.holdfast.object.transaction;
 import static io.holdfast.kit.Await.await;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.Host;
 import io.holdfast.host.KeptHost;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.object.transaction.Account.Step;
@@ -27,12 +28,20 @@ final class Bank implements AutoCloseable {
 
   final Vertx vertx;
   final SharedObjects objects;
-  private final KeptHost kept;
+  private final Runnable stop;
   private final Map<String, Gate> gates = new ConcurrentHashMap<>();
 
   Bank(Path data, ThreadingModel threads) {
-    kept = KeptHost.start(data);
-    vertx = kept.host().vertx();
+    this(KeptHost.start(data), threads);
+  }
+
+  private Bank(KeptHost kept, ThreadingModel threads) {
+    this(kept.host(), kept::close, threads);
+  }
+
+  Bank(Host host, Runnable stop, ThreadingModel threads) {
+    this.stop = stop;
+    vertx = host.vertx();
     objects = await(SharedObjects.connect(vertx));
     Account.World world = new Account.World(objects, name -> {
       gate(name).arrivals.incrementAndGet();
@@ -41,10 +50,10 @@ final class Bank implements AutoCloseable {
     });
     DeploymentOptions options = new DeploymentOptions().setThreadingModel(threads);
     await(vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, (key, self) -> new Account(world, self))
-        .reading("cents", "lines", "sum", "look"), options));
+        .reading("cents", "lines", "sum", "look").listenerRemoval(Account.class, "unlisten"), options));
     for (String name : List.of("till", "safe")) {
       await(vertx.deployVerticle(SharedVerticle.durable(name, Account.class, () -> new Account(world, null))
-          .reading("cents", "sum", "look"), options));
+          .reading("cents", "sum", "look").listenerRemoval(Account.class, "unlisten"), options));
     }
   }
 
@@ -101,6 +110,6 @@ final class Bank implements AutoCloseable {
   @Override
   public void close() {
     gates.values().forEach(gate -> gate.opened.tryComplete());
-    kept.close();
+    stop.run();
   }
 }

@@ -17,6 +17,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
@@ -25,12 +26,15 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
+import io.vertx.core.VertxOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +198,66 @@ class TransactionTest {
     assertThat(bank.cents(pair.first, pair.second, EVE)).containsExactly(-5L, 2L, 3L);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"WORKER", "VIRTUAL_THREAD"})
+  void moreBlockingTransfersThanThreadsAllEnd(ThreadingModel threads) {
+    open(threads);
+    int accounts = 2 * VertxOptions.DEFAULT_WORKER_POOL_SIZE;
+    await(Future.all(IntStream.range(0, accounts).mapToObj(i -> bank.run("account/k" + i, add(-i),
+        new Step("block", "account/k" + (i ^ 1), 0, List.of(add(i))))).toList()));
+    assertThat(failureOf(bank.run(ANN, new Step("block", "account/k0", 0, List.of(add(5))), fail())))
+        .hasMessage("declined");
+    assertThat(bank.cents("account/k0", "account/k39")).containsExactly(1L, -1L);
+  }
+
+  @Test
+  void aBatchThatAMethodMakesIsAPartOfIt() {
+    open();
+    assertThat(failureOf(bank.run(ANN, step("batch", "count", 1), fail()))).hasMessage("declined");
+    await(bank.run(ANN, step("batch", "count", 10), step("count", "count", 100)));
+    assertThat(await(bank.objects.counter("count").get())).isEqualTo(110);
+  }
+
+  public interface Audience {
+    Future<Void> listen(Consumer<String> listener);
+  }
+
+  @ParameterizedTest
+  @MethodSource("pairs")
+  void listenersHearOnlyWhatIsCommittedAndOnlyThen(Pair pair) {
+    open(pair.threads);
+    List<String> heard = new CopyOnWriteArrayList<>();
+    await(bank.objects.existing(Audience.class, pair.second).listen(heard::add));
+    failureOf(bank.run(EVE, call(pair.second, step("tell", "taken back", 0)), fail()));
+    Future<Value> open = bank.run(pair.first, call(pair.second, step("tell", "first", 0)),
+        attempt(EVE, call(pair.second, add(1), step("tell", "caught", 0)), fail()),
+        call(pair.second, add(1), step("tell", "second", 0)), waitAt("end"));
+    await(bank.gate("end").reached().future());
+    await(bank.run("account/other", add(1))); // a write takes longer than an event
+    assertThat(heard).isEmpty();
+    bank.gate("end").opened().complete();
+    await(open);
+    await(bank.run(pair.second, step("tell", "last", 0)));
+    until("the last event", () -> heard.contains("last"));
+    assertThat(heard).containsExactly("first", "second", "last");
+  }
+
+  @Test
+  @LongTest
+  void anOperatorSeesWhoWaitsForWhom() {
+    open();
+    bank.run(ANN, call(BOB, add(5)), step("put", "jobs", 1), waitAt("end"));
+    await(bank.gate("end").reached().future());
+    bank.run("till", call(BOB, add(1)));
+    until("the wait shows", () -> await(bank.objects.call(BOB, "who")).toString().contains("till"));
+    assertThat(await(bank.objects.call("jobs", "who")).toString()).contains("the transaction of account/ann.run");
+    until("both findings", () -> {
+      String overview = await(bank.objects.host().overview()).toString();
+      return overview.contains("Its transaction also holds account/bob, jobs")
+          && overview.contains("It waits for account/bob, which account/ann.run holds");
+    });
+  }
+
   @Test
   void aCallMayComeBackToAnObjectOnlyWhenItsMethodHasEnded() {
     open();
@@ -256,7 +320,8 @@ class TransactionTest {
   void aPutIntoAFullQueueFailsAtOnce() {
     open();
     await(bank.objects.host().create("queue", Optional.of("jobs"), DictValue.of("maxsize", 1)));
-    assertThat(failureOf(bank.run(ANN, add(1), step("put", "jobs", 1), step("put", "jobs", 2)))).isInstanceOf(Full.class);
+    assertThat(failureOf(bank.run(ANN, add(1), step("put", "jobs", 1), step("put", "jobs", 2))))
+        .isInstanceOf(Full.class);
     assertThat(items("jobs")).isEmpty();
   }
 
@@ -296,6 +361,7 @@ class TransactionTest {
   }
 
   @Test
+  @LongTest
   void tooManyObjectsOrBytesFailWithoutEffect() {
     open();
     assertThat(failureOf(bank.run(ANN, add(1), atOnce(IntStream.range(0, Transaction.MOST_OBJECTS)

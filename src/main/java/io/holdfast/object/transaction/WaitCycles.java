@@ -10,11 +10,11 @@ import java.util.List;
  * holder, so a deadlock is a chain that returns to its start. The chain is read without a lock. A transaction notes its
  * wait before it looks, so of two that close a cycle together, at least one sees it.
  */
-final class Deadlocks {
+final class WaitCycles {
   /** A batch cannot overtake the earlier calls of its session, so the loser may get ahead of it again and again. */
   private static final int MOST_WINS = 8;
 
-  private Deadlocks() {
+  private WaitCycles() {
   }
 
   /** Takes back the youngest transaction of the cycle. It runs again with its age, so it wins in the end. */
