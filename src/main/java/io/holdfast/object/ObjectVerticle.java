@@ -24,7 +24,6 @@ import io.holdfast.object.monitor.UnfitStates;
 import io.holdfast.object.quota.QuotaAccount;
 import io.holdfast.object.session.SessionLedger;
 import io.holdfast.object.transaction.AnswerStore;
-import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.transaction.InnerCall;
 import io.holdfast.overview.Loss;
 import io.holdfast.system.HostPart;
@@ -274,9 +273,6 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     OperationContext.trace(code, call, runtime.type());
     if (!lasts && !(call instanceof InnerCall)) {
       call.rescuedBy(this);
-    }
-    if (call.operation().equals(BatchRun.OPERATION)) {
-      HandoffBatch.now(); // or the batch could reach its further objects before the calls that came ahead of it
     }
     if (!context.inThread()) {
       HandoffBatch.to(context.nettyEventLoop(), () -> context.emit(call, handler));

@@ -161,7 +161,7 @@ public final class Participant {
       why = "it is an object of a plain class or of a worker, whose changes cannot be undone; call it alone";
     } else if (Joining.isCommon(live.type.model(), call) || call.isOfBatch() && BatchRun.isOne(call)
         && CommonNames.ownOperation(live.type.model(), call.data()) == null) {
-      why = "a batch takes operations of the object's type only; call this one alone";
+      why = Joining.ONLY_OWN_OPERATIONS;
     } else if (!call.isOfBatch() && !(live.object instanceof UserObject) && Joining.waits(live.type.model(), call)) {
       why = "it waits";
     }

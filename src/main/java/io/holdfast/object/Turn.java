@@ -13,12 +13,14 @@ import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.ResultLimit;
 import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.object.paging.PageFault;
 import io.holdfast.object.session.ObjectSessions;
 import io.holdfast.object.session.SessionNotes;
+import io.holdfast.object.transaction.CallFrame;
 import io.holdfast.overview.Loss;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
@@ -127,8 +129,7 @@ public final class Turn {
       } catch (Throwable failure) {
         endUndoable();
         participant.codeEnds(call);
-        HoldfastException refused = common == null && !(failure instanceof BadArguments) ? live.object.ran(operation)
-            : null;
+        HoldfastException refused = common == null && !(failure instanceof BadArguments) ? endCode(operation) : null;
         finish(call, null, refused == null ? Failures.of(failure) : refused);
         return null;
       }
@@ -420,12 +421,23 @@ public final class Turn {
   /** The type's operation has run to its end. @param answer its result, or its completed Future */
   void ran(Call call, OperationModel operation, Object answer) {
     participant.codeEnds(call);
-    HoldfastException refused = live.object.ran(operation);
+    HoldfastException refused = endCode(operation);
     if (refused == null) {
       complete(call, operation, answer);
     } else {
       finish(call, null, refused);
     }
+  }
+
+  /** Returns why the operation has no effect; null if it has. */
+  private HoldfastException endCode(OperationModel operation) {
+    Origin origin = live.object.origin();
+    HoldfastException refused = live.object.ran(operation);
+    if (origin != null && origin.scope() instanceof CallFrame frame) {
+      frame.transaction.endedAlone(refused);
+      ((UserObject<?>) live.object).forgetOperation();
+    }
+    return refused;
   }
 
   /** Answers the call, if it can receive the result. @param answer as above */

@@ -38,7 +38,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public abstract class UserObject<F> extends SharedObject<F> {
-  private Origin origin; // the latest operation; null before the first
+  private Origin origin; // the latest operation; null before the first, and if it is forgotten
   private OperationContext context; // likewise
   private long operations; // so far
 
@@ -299,6 +299,12 @@ public abstract class UserObject<F> extends SharedObject<F> {
   /** Of the latest operation. */
   protected final OperationContext operationContext() {
     return context;
+  }
+
+  /** The origin has the call, whose arguments must not stay in the heap with an idle object. */
+  final void forgetOperation() {
+    origin = null;
+    context = null;
   }
 
   /** Pass each Future that the user's code returns through this, before the state is read. */

@@ -83,6 +83,8 @@ final class InnerRoutes implements Consumer<Call> {
       inOtherPartition(inner, root);
     } else if (name.isEmpty()) {
       call.fail(new BadArguments("a batch takes calls of objects, each with the name of its 'object'"));
+    } else if (call.operation().startsWith("$") && !BatchRun.isOne(call)) { // some are answered beside the turns
+      inner.stayOutside(Joining.ONLY_OWN_OPERATIONS);
     } else if (!router.callHere(inner)) {
       notHere(inner, root);
     }

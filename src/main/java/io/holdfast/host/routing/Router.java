@@ -29,6 +29,7 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.loop.HandoffBatch;
 import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.value.DictValue;
@@ -252,6 +253,7 @@ public final class Router implements Routes {
     String name = call.target().name();
     if (BatchRun.isOne(call)) {
       call.reachOthersBy(inner);
+      HandoffBatch.now(); // or the batch could reach its further objects before the calls that came ahead of it
     }
     ObjectVerticle running = objects.running(name);
     if (running != null) {

@@ -12,6 +12,9 @@ import org.jetbrains.annotations.ApiStatus;
 /** Which operations of a durable object join a transaction. The rule is the same here and in another partition. */
 @ApiStatus.Internal
 public final class Joining {
+  public static final String ONLY_OWN_OPERATIONS = "a batch takes operations of the object's type only; call this one "
+      + "alone";
+
   private Joining() {
   }
 

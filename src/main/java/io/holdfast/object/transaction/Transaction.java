@@ -246,6 +246,13 @@ public final class Transaction {
     return isAlone ? null : members.getFirst();
   }
 
+  /** If a call that was alone had no effect, neither must the calls of its code that still runs, as after an abort. */
+  public void endedAlone(HoldfastException refusal) {
+    if (refusal != null && phase == Phase.OVER) {
+      phase = Phase.TAKEN_BACK;
+    }
+  }
+
   /**
    * The code of a call has ended. Call {@link #advance} in a later task.
    *
@@ -455,7 +462,7 @@ public final class Transaction {
     return members.getFirst().seen;
   }
 
-  /** An object keeps the origin of its latest call, which must not keep other objects in the heap. */
+  /** A timer may keep the origin of its call, which must not keep other objects in the heap. */
   private Runnable toEnd(Phase last) {
     phase = last;
     awaited = null;

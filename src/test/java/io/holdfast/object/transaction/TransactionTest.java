@@ -293,6 +293,18 @@ class TransactionTest {
   }
 
   @Test
+  void codeThatGoesOnAfterItsAbortChangesNobody() {
+    open();
+    Future<Value> aborted = bank.run(ANN, add(-5), waitAt("hanging"), attempt(BOB, add(5)), waitAt("gone on"));
+    await(bank.gate("hanging").reached().future());
+    until("the abort", () -> await(bank.objects.host().abortOperation(ANN)).isPresent());
+    assertThat(failureOf(aborted)).hasMessageContaining("had no effect");
+    bank.gate("hanging").opened().complete();
+    await(bank.gate("gone on").reached().future());
+    assertThat(bank.cents(ANN, BOB)).containsExactly(0L, 0L);
+  }
+
+  @Test
   void aReadingMethodChangesNothingThroughItsCalls() {
     open();
     assertThat(failureOf(bank.objects.call(ANN, "look", List.of(call(BOB, call(EVE, add(1)))))))
