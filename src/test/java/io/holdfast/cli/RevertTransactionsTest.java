@@ -24,11 +24,13 @@ import io.holdfast.undo.RevertRun;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -226,6 +228,29 @@ class RevertTransactionsTest {
     assertThat(balances()).containsExactly(71L, 125L, 105L);
     assertThat(revertAfter(() -> account("c").transfer("a", 2).await()).skipped).isEmpty();
     assertThat(balances()).containsExactly(100L, 100L, 100L);
+  }
+
+  @Test
+  void aRevertAmidTransfersKeepsTheTotal() throws Exception {
+    account("a").transfer("b", 30).await();
+    AtomicBoolean goesOn = new AtomicBoolean(true);
+    Future<?> traffic = Future.all(payWhile(goesOn, "a", "b"), payWhile(goesOn, "b", "a"));
+    Ended ended = host.run("revert account/ --yes --time " + time);
+    goesOn.set(false);
+    traffic.await();
+    assertThat(balances().stream().mapToLong(cents -> cents).sum()).as("%s", ended).isEqualTo(300);
+  }
+
+  private Future<Void> payWhile(AtomicBoolean goesOn, String from, String to) {
+    return Future.future(end -> pay(goesOn, from, to, end));
+  }
+
+  private void pay(AtomicBoolean goesOn, String from, String to, Promise<Void> end) {
+    if (goesOn.get()) {
+      account(from).transfer(to, 1).onComplete(paid -> pay(goesOn, from, to, end), end::fail);
+    } else {
+      end.complete();
+    }
   }
 
   @Test

@@ -86,7 +86,7 @@ public final class PlantedBugsTest {
     KEEPS_AN_INSTANCE_THAT_WAS_TAKEN_BACK("actor.run.ActorDrafts",
         "Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);", "",
         "serial"),
-    OVERLOOKS_A_DEADLOCK_OF_THREE("object.transaction.Deadlocks",
+    OVERLOOKS_A_DEADLOCK_OF_THREE("object.transaction.WaitCycles",
         "chain.size() > 1", "chain.size() == 2",
         "every call is answered"),
     FORGETS_THE_LOSER_OF_A_DEADLOCK("object.Participant",
