@@ -7,7 +7,7 @@ import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.DryReader;
 import io.holdfast.actor.java.JavaActorClass;
 import io.holdfast.actor.java.TaskClass;
-import io.holdfast.object.StorageNeeds;
+import io.holdfast.object.instance.StorageNeeds;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

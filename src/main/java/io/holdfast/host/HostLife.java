@@ -11,7 +11,7 @@ import io.holdfast.host.objects.Moves;
 import io.holdfast.host.routing.Router;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.object.Clock;
-import io.holdfast.object.StorageNeeds;
+import io.holdfast.object.instance.StorageNeeds;
 import io.holdfast.overview.History;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;

@@ -108,7 +108,7 @@ public interface ObjectEnvironment {
     // nobody asks
   }
 
-  /** For pools: see {@link StorageNeeds#check}. */
+  /** For pools: see {@code StorageNeeds.check}. */
   default void checkStorage(String typeOfActors) {
     // a test kit is in memory by choice
   }

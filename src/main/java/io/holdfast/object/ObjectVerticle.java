@@ -10,6 +10,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
 import io.holdfast.object.instance.StandingInstance;
+import io.holdfast.object.instance.StorageNeeds;
 import io.holdfast.object.loop.CallbackOrder;
 import io.holdfast.object.loop.ContextReplies;
 import io.holdfast.object.loop.HandoffBatch;

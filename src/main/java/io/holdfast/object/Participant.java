@@ -419,18 +419,12 @@ public final class Participant {
       all.addFirst(own.record);
     }
     if (all.isEmpty()) {
-      awaitAlso(seen.get());
+      own.seen = seen.get().mapEmpty();
       return Future.succeededFuture();
     }
     Future<Void> kept = turn.append(all.size() == 1 ? all.getFirst() : new BatchRecord(all));
     turn.after(kept);
     return kept;
-  }
-
-  private void awaitAlso(Future<?> seen) {
-    if (!seen.succeeded()) {
-      turn.after(here(Future.all(seen, turn.lastKept()).mapEmpty()));
-    }
   }
 
   public void leaveCommitted(Member own) {
@@ -439,6 +433,7 @@ public final class Participant {
         turn.closeWith(own.record, turn.lastKept());
       } else {
         drafts.keepFirst(own.drafts());
+        turn.closeAfter(own.transaction.root == this ? here(own.seen) : Future.succeededFuture());
       }
     }, null, false);
   }
@@ -447,7 +442,7 @@ public final class Participant {
   public void leaveIfIdle(Member own) {
     Transaction transaction = own.transaction;
     if (transaction.isTakenBack() && running == null) {
-      leaveUnchanged(own, transaction.reason(), transaction.seen());
+      leaveUnchanged(own, transaction.reason());
     }
   }
 
@@ -455,18 +450,13 @@ public final class Participant {
     if (own.record != null) {
       live.breakWithJournal(why.getMessage());
     }
-    leaveUnchanged(own, why, Future.succeededFuture());
+    leaveUnchanged(own, why);
   }
 
   /** @param why null if the outermost call runs again */
-  private void leaveUnchanged(Member own, HoldfastException why, Future<?> seen) {
+  private void leaveUnchanged(Member own, HoldfastException why) {
     boolean isRoot = own.transaction.root == this;
-    leave(own, () -> {
-      drafts.keepFirst(0);
-      if (isRoot && why != null) {
-        awaitAlso(seen);
-      }
-    }, isRoot ? why : null, isRoot && why == null);
+    leave(own, () -> drafts.keepFirst(0), isRoot ? why : null, isRoot && why == null);
   }
 
   /** @param failure the answer of the outermost call, if that is this object's to give; else null */
@@ -483,6 +473,7 @@ public final class Participant {
       turn.inNameOf(failure == null ? null : call, () -> ended.end(failure));
       if (failure != null) {
         turn.finish(call, null, failure);
+        turn.closeAfter(here(own.seen));
       } else if (runsAgain) {
         call.forgetFacts();
         turns.runAgain(call);
@@ -524,6 +515,9 @@ public final class Participant {
 
   /** The same on this object's context, where its answers leave. */
   private Future<Void> here(Future<Void> kept) {
+    if (kept.succeeded()) {
+      return kept;
+    }
     Promise<Void> here = Promise.promise();
     kept.onComplete(done -> live.host.replyContext().execute(() -> here.handle(done)));
     return here.future();

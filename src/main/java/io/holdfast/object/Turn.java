@@ -556,6 +556,15 @@ public final class Turn {
     answers.leave(live.hasEnded() ? lastKept : writes ? append() : confirmRead(), writes);
   }
 
+  /** As {@link #close}, for a turn whose answers also tell of the states of other objects. */
+  void closeAfter(Future<?> othersKept) {
+    if (othersKept.succeeded() || !facts.isEmpty() || !notes.isEmpty()) { // its record follows theirs
+      close();
+    } else {
+      answers.leave(othersKept.compose(kept -> confirmRead()), false);
+    }
+  }
+
   private Future<Void> confirmRead() {
     return lastKept.succeeded() ? live.host.journal().confirmRead()
         : lastKept.compose(kept -> live.host.journal().confirmRead());

@@ -1,7 +1,7 @@
 package io.holdfast.actor.rate;
 
 import io.holdfast.actor.rate.Pacer.PaceAnswer;
-import io.holdfast.object.Rate;
+import io.holdfast.object.quota.Rate;
 import java.util.Objects;
 
 /**

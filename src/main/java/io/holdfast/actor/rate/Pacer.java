@@ -1,6 +1,6 @@
 package io.holdfast.actor.rate;
 
-import io.holdfast.object.Rate;
+import io.holdfast.object.quota.Rate;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

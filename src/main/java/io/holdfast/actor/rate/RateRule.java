@@ -1,7 +1,7 @@
 package io.holdfast.actor.rate;
 
 import io.holdfast.model.call.ParameterNames;
-import io.holdfast.object.Rate;
+import io.holdfast.object.quota.Rate;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.types.pool.OfferedRate;

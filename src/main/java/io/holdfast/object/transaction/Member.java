@@ -10,8 +10,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Member {
   public final Transaction transaction;
   final Participant object;
-  /** Completes when the state in which the transaction has found the object is durable. */
-  Future<Void> seen = Future.succeededFuture();
+  /** Completes when the state in which the transaction has found it is durable. In the end, the root's is of all. */
+  public volatile Future<Void> seen = Future.succeededFuture();
   /** So many of its {@link Drafts} count. It drops the others when it next runs. */
   volatile int drafts;
   long bytes;

@@ -12,7 +12,6 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Participant;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -443,10 +442,9 @@ public final class Transaction {
     }
     List<Member> held = members;
     // The failure of the outermost call may tell what it has seen in the others.
-    Future<?> seen = TransactionCommit.seenBy(held);
+    held.getFirst().seen = TransactionCommit.seenBy(held).mapEmpty();
     Runnable end = toEnd(Phase.TAKEN_BACK);
     members = List.of(held.getFirst());
-    held.getFirst().seen = seen.mapEmpty();
     return () -> {
       held.forEach(member -> member.object.resume(() -> member.object.leaveIfIdle(member)));
       for (InnerCall inner : open) {
@@ -455,11 +453,6 @@ public final class Transaction {
       }
       end.run();
     };
-  }
-
-  /** After it was taken back: completes when what it has seen is durable. */
-  public synchronized Future<Void> seen() {
-    return members.getFirst().seen;
   }
 
   /** A timer may keep the origin of its call, which must not keep other objects in the heap. */

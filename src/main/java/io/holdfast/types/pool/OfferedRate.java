@@ -2,7 +2,7 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.marks.AbsentIfEmpty;
-import io.holdfast.object.Rate;
+import io.holdfast.object.quota.Rate;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.rate.Pacer.PaceAnswer;
-import io.holdfast.object.Rate;
 import io.holdfast.object.loop.ManualLoop;
+import io.holdfast.object.quota.Rate;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.OfferedRate;
 import io.holdfast.value.Value;

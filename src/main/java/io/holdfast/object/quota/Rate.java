@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.quota;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import org.jetbrains.annotations.ApiStatus;

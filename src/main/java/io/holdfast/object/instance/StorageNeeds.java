@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.vertx.core.Context;
