@@ -1850,11 +1850,12 @@ export interface Host {
    * or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls
    * are its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first
    * argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a
-   * batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.
+   * batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none. They may
+   * be built-in objects, keys, Java actors and durable objects.
    */
   batch(calls: readonly ({ object: string; op: string; args: unknown; use: readonly ({ argument: Integer; result:
-      Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null })[]):
-      Promise<any[]>;
+      Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null; overload?: string |
+      null })[]): Promise<any[]>;
 
   /**
    * Has a type of actors store the version 'to' from now on, or without it the version of its latest class.

@@ -64,8 +64,8 @@ class ObjectOperations(Proxy):
         """Runs up to 1,000 calls in one turn and returns their results in order. Either all take effect or none. Each
         call is {op, args}, with an operation of the object's type. Nothing in a batch waits: a call that would have to
         wait ends as if its wait were over. If a call fails, the batch fails with its error, the message says which call
-        it was, and the object is unchanged. Fails with BadArguments for objects of plain classes, whose changes cannot
-        be undone."""
+        it was, and the object is unchanged. Fails with BadArguments for objects in workers, and for those of plain
+        classes that are not durable, because their changes cannot be undone."""
         return self._call("batch", calls)
 
     def cancel(self, call: int) -> bool:
@@ -215,7 +215,8 @@ class HostOperations(Proxy):
         or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls are
         its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first argument. With
         'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a batch waits. The
-        objects live on one host, not in workers, and the journal keeps all of them or none."""
+        objects live on one host, not in workers, and the journal keeps all of them or none. They may be built-in
+        objects, keys, Java actors and durable objects."""
         return self._call("batch", calls)
 
     def begin_migration(self, type: str, to: Optional[int] = None) -> int:

@@ -483,7 +483,8 @@ public interface HostOperations {
       + "effect or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier "
       + "calls are its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first "
       + "argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a "
-      + "batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.")
+      + "batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none. "
+      + "They may be built-in objects, keys, Java actors and durable objects.")
   Future<List<Value>> batch(List<BatchedCall> calls);
 
   @Operation("Has all hosts rewrite their files without the data that was deleted or overwritten before this call, "

@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,16 @@ import java.util.Optional;
  * @param use the arguments that are results of earlier calls; their places in {@code args} are None
  * @param must what the result must be, so that the batch takes effect
  * @param incarnation the number of the object among those that had this name; empty for the present one
+ * @param overload which method of a plain class is meant, as in {@link Arguments#forOverload}; empty for the best fit
  */
 public record BatchedCall(String object, String op, Value args, Optional<List<Use>> use, Optional<Must> must,
-    Optional<Long> incarnation) {
+    Optional<Long> incarnation, @AbsentIfEmpty Optional<String> overload) {
+
+  /** A call that names no overload. */
+  public BatchedCall(String object, String op, Value args, Optional<List<Use>> use, Optional<Must> must,
+      Optional<Long> incarnation) {
+    this(object, op, args, use, must, incarnation, Optional.empty());
+  }
 
   /**
    * An argument that is the result of an earlier call.
@@ -36,6 +44,7 @@ public record BatchedCall(String object, String op, Value args, Optional<List<Us
 
   /** The same call for this incarnation of its object alone. */
   public BatchedCall at(long life) {
-    return new BatchedCall(object, op, args, use, must, life == CallTarget.ANY ? incarnation : Optional.of(life));
+    return new BatchedCall(object, op, args, use, must, life == CallTarget.ANY ? incarnation : Optional.of(life),
+        overload);
   }
 }

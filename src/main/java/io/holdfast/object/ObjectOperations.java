@@ -6,11 +6,13 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -67,15 +69,20 @@ public interface ObjectOperations {
    *
    * @param op an operation of the object's type
    * @param args a list by position, or a dict by name; None when there are none
+   * @param overload which method of a plain class is meant; empty for the best fit
    */
-  record BatchCall(String op, Value args) {
+  record BatchCall(String op, Value args, @AbsentIfEmpty Optional<String> overload) {
+    /** A call that names no overload. */
+    public BatchCall(String op, Value args) {
+      this(op, args, Optional.empty());
+    }
   }
 
   @Operation("Runs up to 1,000 calls in one turn and returns their results in order. Either all take effect or none. "
       + "Each call is {op, args}, with an operation of the object's type. Nothing in a batch waits: a call that would "
       + "have to wait ends as if its wait were over. If a call fails, the batch fails with its error, the message says "
-      + "which call it was, and the object is unchanged. Fails with BadArguments for objects of plain classes, whose "
-      + "changes cannot be undone.")
+      + "which call it was, and the object is unchanged. Fails with BadArguments for objects in workers, and for "
+      + "those of plain classes that are not durable, because their changes cannot be undone.")
   Future<List<Value>> batch(List<BatchCall> calls);
 
   /**

@@ -16,6 +16,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.CallBatch;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectOperations;
@@ -135,7 +136,7 @@ public final class BatchRun {
     OperationModel operation = ObjectOperations.MODEL.operation(OF_ONE);
     return ((List<BatchCall>) operation.bind(operation.input(batch.arguments()))[0]).stream().map(call ->
         new BatchedCall(batch.target().name(), call.op(), call.args(), Optional.empty(), Optional.empty(),
-            Optional.empty())).toList();
+            Optional.empty(), call.overload())).toList();
   }
 
   /** The calls of a batch with these arguments. @throws BadArguments when they are malformed */
@@ -190,7 +191,9 @@ public final class BatchRun {
     BatchedCall call = calls.get(index);
     PromisedCall made;
     try {
-      made = new PromisedCall(new CallData(targets.get(call.object()), call.op(), Arguments.of(arguments(call)),
+      Arguments given = Arguments.of(arguments(call));
+      made = new PromisedCall(new CallData(targets.get(call.object()), call.op(),
+          call.overload().map(given::forOverload).orElseGet(() -> CommonNames.forClass(call.op(), given)),
           batch.caller(), batch.deadlineMs(), batch.guard(), batch.origin(), batch.traceOfEffects()));
     } catch (RuntimeException malformed) {
       failAt(index, malformed);
