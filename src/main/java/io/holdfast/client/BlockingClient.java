@@ -34,6 +34,9 @@ public final class BlockingClient {
   public interface Wrapper extends ReferenceHandler {
     Operations operations();
 
+    /** The same kind of proxy, which sends its calls through these operations. */
+    Object proxyWith(Operations other);
+
     @Override
     default RefValue knownReference() {
       return operations().handler.knownReference();
@@ -54,7 +57,7 @@ public final class BlockingClient {
   public static final class Operations {
     private final ObjectProxy handler;
 
-    private Operations(ObjectProxy handler) {
+    Operations(ObjectProxy handler) {
       this.handler = handler;
     }
 

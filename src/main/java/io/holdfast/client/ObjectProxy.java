@@ -82,6 +82,12 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
         + "; pass what objects.queue(…) and the like return");
   }
 
+  /** As {@link #behind}, but also for a blocking proxy of a plain class. */
+  static ObjectProxy behindAny(Object proxy) {
+    return ReferenceHandler.behind(proxy) instanceof BlockingClient.Wrapper blocks ? blocks.operations().handler()
+        : behind(proxy);
+  }
+
   @SuppressWarnings("unchecked") // the caller knows the interface, from the model or from another proxy
   <T> T newProxy() {
     return (T) proxyOf(model.declaration());
@@ -95,7 +101,7 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
     return new ObjectProxy(calls, listeners, received, model, reference.pinned(), holder, hold, terms);
   }
 
-  /** Sends the recorded calls as one, with the proxy's holder, deadline and guard. */
+  /** Sends the recorded calls as one, with the proxy's holder, deadline, guard and idempotency key. */
   Future<List<Object>> batch(RecordedCalls batch) {
     Arguments recorded = Arguments.positional(batch.close());
     Supplier<Future<List<Object>>> call = () -> calls.call(reference, model.name(), "batch", recorded, batch.passed,

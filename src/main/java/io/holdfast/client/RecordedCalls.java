@@ -16,7 +16,7 @@ import java.util.List;
 /** The calls of a batch, and the Futures that complete with it. */
 final class RecordedCalls {
   final PassedReferences passed = new PassedReferences(null);
-  private record Noted(OperationModel operation, StoredRecords stored, Promise<Object> answer) {
+  private record Noted(OperationModel operation, ObjectProxy proxy, Promise<Object> answer) {
   }
 
   private final List<Value> calls = new ArrayList<>();
@@ -25,25 +25,25 @@ final class RecordedCalls {
   private boolean closed;
 
   /** @param call what the batch says of it */
-  Future<Object> add(OperationModel operation, StoredRecords stored, DictValue call) {
+  Future<Object> add(OperationModel operation, ObjectProxy proxy, DictValue call) {
     calls.add(call);
-    return add(operation, stored);
+    return add(operation, proxy);
   }
 
   /** The arguments of a call cannot be converted, so the batch will not be sent. */
-  Future<Object> refuse(OperationModel operation, BadArguments why) {
+  Future<Object> refuse(OperationModel operation, ObjectProxy proxy, BadArguments why) {
     refused = why;
-    return add(operation, StoredRecords.NONE);
+    return add(operation, proxy);
   }
 
-  private Future<Object> add(OperationModel operation, StoredRecords stored) {
+  private Future<Object> add(OperationModel operation, ObjectProxy proxy) {
     Promise<Object> answer = Promise.promise();
-    noted.add(new Noted(operation, stored, answer));
+    noted.add(new Noted(operation, proxy, answer));
     return answer.future();
   }
 
   StoredRecords storedRecords(int call) {
-    return noted.get(call).stored();
+    return noted.get(call).proxy().storedRecords();
   }
 
   void requireOpen() {
@@ -77,7 +77,9 @@ final class RecordedCalls {
     for (int i = 0; i < noted.size(); i++) {
       OperationModel operation = noted.get(i).operation();
       try {
-        objects.add(storedRecords(i).converting(operation.converter()).apply(((ListValue) results).items().get(i)));
+        Object result = storedRecords(i).converting(operation.converter()).apply(((ListValue) results).items().get(i));
+        ObjectProxy proxy = noted.get(i).proxy();
+        objects.add(operation.isFluent() ? proxy.orProxy(result, proxy.newProxy(), operation) : result);
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("call " + (i + 1) + " of " + noted.size() + ", '" + operation.name() + "': "
             + e.getMessage());

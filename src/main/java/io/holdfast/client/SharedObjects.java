@@ -393,16 +393,20 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   /**
-   * Returns a proxy for the same actor whose call has an idempotency key. The actor runs the first call with this key.
-   * A repeat gets the first answer, also in another process or after a failover, for 24 hours by default. Another
-   * operation or other arguments with the same key fail with {@code BadArguments}.
+   * Returns a proxy for the same actor, key or durable object whose call has an idempotency key. The object runs the
+   * first call with this key. A repeat gets the first answer, also in another process or after a failover, for 24 hours
+   * by default. Another operation or other arguments with the same key fail with {@code BadArguments}. A built-in
+   * object takes a key only for a {@link #batch}.
    *
    * @param key 1 to 255 characters, such as the id of the event that causes the call
    * @throws BadArguments if the key is empty or too long
    */
+  @SuppressWarnings("unchecked") // the new proxy implements the same interface
   public <T> T idempotent(T actor, String key) {
-    ObjectProxy handler = ObjectProxy.behind(actor);
-    return handler.with(handler.terms().withKey(new IdempotencyKey(key))).newProxy();
+    ObjectProxy handler = ObjectProxy.behindAny(actor);
+    ObjectProxy keyed = handler.with(handler.terms().withKey(new IdempotencyKey(key)));
+    return ReferenceHandler.behind(actor) instanceof BlockingClient.Wrapper blocks
+        ? (T) blocks.proxyWith(new BlockingClient.Operations(keyed)) : keyed.newProxy();
   }
 
   /**
@@ -458,13 +462,13 @@ public final class SharedObjects implements ProxiesWithOptions {
    *
    * <p>The function gets a proxy that records calls instead of sending them. Their Futures complete with the batch,
    * each with its own result. Calls in a batch never wait. If one call fails, the batch and all Futures fail with its
-   * error, and the object stays as it was.
+   * error, and the object stays as it was. The key of an {@link #idempotent} proxy covers the whole batch.
    *
    * @return the results in the order of the calls
    */
   @SuppressWarnings("unchecked") // the recorder implements the interface of the proxy
   public <T> Future<List<Object>> batch(T proxy, Consumer<T> calls) {
-    ObjectProxy handler = ObjectProxy.behind(proxy);
+    ObjectProxy handler = ObjectProxy.behindAny(proxy);
     RecordedCalls recorded = new RecordedCalls();
     Future<List<Object>> done;
     try {
@@ -488,12 +492,26 @@ public final class SharedObjects implements ProxiesWithOptions {
    * });
    * }</pre>
    *
-   * <p>The rules are those of {@link #batch}. The objects must live on one host, and not in workers.
+   * <p>The rules are those of {@link #batch}. Built-in objects, keys of {@code perKey}, Java actors and durable
+   * objects can take part. They must live on one host.
    *
    * @return the results in the order of the calls
    */
   public Future<List<Object>> together(Consumer<Together> calls) {
-    Together together = new Together(terms);
+    return together(new Together(terms), calls);
+  }
+
+  /**
+   * As {@link #together(Consumer)}, with one {@linkplain #idempotent idempotency key} for the whole batch. A repeat
+   * with the same calls gets the first results. A batch that has failed leaves its key free.
+   *
+   * @throws BadArguments if the key is empty or too long
+   */
+  public Future<List<Object>> together(String key, Consumer<Together> calls) {
+    return together(new Together(terms.withKey(new IdempotencyKey(key))), calls);
+  }
+
+  private Future<List<Object>> together(Together together, Consumer<Together> calls) {
     Future<List<Object>> done;
     try {
       calls.accept(together);
@@ -509,9 +527,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** The reference to the object behind a proxy. References can be stored in other objects. */
   public Future<RefValue> reference(Object proxy) {
     Promise<RefValue> promise = calls.promise();
-    ObjectProxy handler = ReferenceHandler.behind(proxy) instanceof BlockingClient.Wrapper blocks
-        ? blocks.operations().handler() : ObjectProxy.behind(proxy);
-    handler.reference().await(Reference.LAST, found -> found.onComplete(promise));
+    ObjectProxy.behindAny(proxy).reference().await(Reference.LAST, found -> found.onComplete(promise));
     return CallFutures.of(promise.future());
   }
 
@@ -584,7 +600,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   /**
-   * Calls an actor's operation by name, with {@linkplain #idempotent an idempotency key}.
+   * Calls an operation by name, with {@linkplain #idempotent an idempotency key}.
    *
    * @param timeout null for no deadline
    * @throws BadArguments if the key is empty or too long

@@ -36,7 +36,11 @@ public final class Together {
   /** The same object; its calls become part of the batch. If the proxy is guarded by a lock, the whole batch is. */
   @SuppressWarnings("unchecked") // newProxy implements the interface of the proxy
   public <T> T of(T proxy) {
-    ObjectProxy handler = ObjectProxy.behind(proxy);
+    ObjectProxy handler = ObjectProxy.behindAny(proxy);
+    if (handler.terms().key() != null) {
+      throw new BadArguments("a call in a batch cannot have an idempotency key of its own; give one to the whole "
+          + "batch: objects.together(key, calls -> …)");
+    }
     if (handler.terms().guard() != null) {
       if (terms.guard() != null && !terms.guard().equals(handler.terms().guard())) {
         throw new IllegalArgumentException("one lock guards a batch; pass proxies that are guarded by the same one");

@@ -77,7 +77,7 @@ public final class CallCommand implements CliCommand {
   private Double timeout;
 
   @Option(names = "--idempotency-key", paramLabel = "KEY",
-      description = "Run the actor's operation at most once for this key. A repeat prints the first answer.")
+      description = "Run the method or batch at most once for this key. A repeat prints the first answer.")
   private String idempotencyKey;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The name of the object.")

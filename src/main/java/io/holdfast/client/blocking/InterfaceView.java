@@ -47,6 +47,11 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
   private static final Set<String> ON_COPY = Set.of("forEach", "spliterator", "toArray", "listIterator");
 
   @Override
+  public Object proxyWith(BlockingClient.Operations other) {
+    return new InterfaceView(model, name, other, isRemote, exceptions).proxyOf(model.declaration());
+  }
+
+  @Override
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getDeclaringClass() == Object.class) {
       return switch (method.getName()) {

@@ -2,6 +2,7 @@ package io.holdfast.model.call;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.system.PerClass;
@@ -59,7 +60,9 @@ public final class TypedProxies {
       return switch (method.getName()) {
         case "equals" -> proxy == arguments[0];
         case "hashCode" -> System.identityHashCode(proxy);
-        default -> text.get();
+        case "toString" -> text.get();
+        default -> throw new BadArguments(model.name() + "."
+            + model.methods().explain(Names.snakeCase(method.getName())));
       };
     });
   }
