@@ -26,7 +26,7 @@ final class ActorOpenApi {
       "JSONRequestBody");
   private static final JsonObject KEY = parameter("key", "path", typed("string"),
       "The key of the actor. No part of it between slashes may be empty, '.' or '..'.").put("required", true);
-  private static final JsonObject IDEMPOTENCY_KEY = parameter("Idempotency-Key", "header",
+  static final JsonObject IDEMPOTENCY_KEY = parameter("Idempotency-Key", "header",
       typed("string").put("minLength", 1).put("maxLength", 255),
       "With this key, the call takes effect once, however often you send it. A repeat gets the first answer.");
   private static final JsonObject REPLAYED = new JsonObject().put("Idempotent-Replayed", new JsonObject()

@@ -22,6 +22,7 @@ import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.overview.ObjectSummary;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
@@ -144,6 +145,8 @@ final class Calls {
     requireQuery(request, OVERLOAD, TypedBodies.CONVERT);
     if (object == null && TypedBodies.MENDS.contains(operation)) {
       typed.mend(request, operation);
+    } else if (operation.equals(BatchRun.OF_ONE)) {
+      typed.batch(request, object == null ? "" : object);
     } else if (object == null || !typed.call(request, object, operation)) {
       HttpAnswers.answer(request, call(request, object == null ? "" : object, operation,
           arguments(Requests.body(request)).forOverload(request.queryParams().get(OVERLOAD))));

@@ -141,9 +141,13 @@ final class OpenApi {
       }
       doc.append(doc.isEmpty() ? "" : "\n\n").append("**").append(type.name()).append("**: ").append(operation.doc());
     }
+    JsonArray all = parameters.copy().add(TIMEOUT);
+    if (name.equals("batch")) {
+      all.add(ActorOpenApi.IDEMPOTENCY_KEY);
+    }
     paths.put(path, new JsonObject().put("post", new JsonObject()
         .put("operationId", (path.startsWith("/api/host/") ? "host_" : "") + name)
-        .put("description", doc.toString()).put("parameters", parameters.copy().add(TIMEOUT))
+        .put("description", doc.toString()).put("parameters", all)
         .put("requestBody", new JsonObject().put("content", json(anyOf(arguments))))
         .put("responses", responses(new JsonObject().put("type", "object")
             .put("properties", new JsonObject().put("result", anyOf(results)))))));

@@ -8,14 +8,17 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Fields;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.schema.forms.UntaggedJson;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -91,6 +94,49 @@ record TypedBodies(Host host, Calls calls) {
     answer(request, input, calls.call(request, object, operation,
         typed(Calls.arguments(Requests.body(request), json::noting), declared, input).forOverload(overload(request))));
     return true;
+  }
+
+  /**
+   * Makes a batch. The arguments of actors are read as those of their single calls are, so decimals keep their digits.
+   *
+   * @param object empty for a batch over several objects
+   */
+  void batch(RoutingContext request, String object) {
+    ExactJson json = new ExactJson();
+    boolean isPlain = ObjectPaths.isPlain(request);
+    Arguments given = Calls.arguments(Requests.body(request),
+        in -> json.noting(isPlain ? UntaggedJson.withoutTags(in, 1) : in));
+    Decoder input = isPlain ? Decoder.ofProgram(json).withoutTags() : Decoder.ofProgram(json);
+    HttpCall call = calls.call(request, object, BatchRun.OF_ONE,
+        ParameterNames.readEach(given, Fields.UNKNOWN, (all, unknown) -> all instanceof ListValue list
+            ? new ListValue(list.items().stream().map(one -> inBatch(one, object, input)).toList()) : all)
+            .forOverload(overload(request)));
+    if (isPlain) {
+      call.answerPlainly(Type.ANYTHING);
+    }
+    answer(request, input, call);
+  }
+
+  /** What is malformed stays as it is: the batch says what is wrong with it. */
+  private Value inBatch(Value given, String ofBatch, Decoder input) {
+    if (!(given instanceof DictValue call && call.get("op") instanceof StringValue op
+        && (call.get("args") instanceof ListValue || call.get("args") instanceof DictValue))) {
+      return given;
+    }
+    String object = call.get("object") instanceof StringValue own ? own.value() : ofBatch;
+    Arguments arguments = Arguments.of(call.get("args"))
+        .forOverload(call.get("overload") instanceof StringValue types ? types.value() : null);
+    CallSchema declared = host.schemaOf(object).map(schema -> schema.call(op.value()))
+        .orElseGet(() -> ofPlainMethod(object, op.value(), arguments));
+    Arguments read = typed(arguments, declared, input);
+    Map<Value, Value> args = new LinkedHashMap<>();
+    for (int i = 0; i < read.size(); i++) {
+      args.put(read.name(i) == null ? Value.of(i) : Value.of(read.name(i)), read.value(i));
+    }
+    Map<Value, Value> entries = new LinkedHashMap<>(call.entries());
+    entries.put(Value.of("args"),
+        call.get("args") instanceof ListValue ? new ListValue(List.copyOf(args.values())) : new DictValue(args));
+    return new DictValue(entries);
   }
 
   /** Makes a call as a POST with this body would, and gives the body of its response. */

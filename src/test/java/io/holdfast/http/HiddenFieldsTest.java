@@ -152,6 +152,14 @@ class HiddenFieldsTest extends HttpHost {
   }
 
   @Test
+  void norDoesABatch() {
+    assertThat(program().post("/api/host/batch", """
+        [[{"object": "hiding/1", "op": "all"}, {"object": "crowd/1", "op": "people"},
+          {"object": "branch/1", "op": "person"}]]""").toString()).startsWith("200 ").contains("ann")
+        .doesNotContain("\"password\"", SECRET);
+  }
+
+  @Test
   void norDoesAPlainClassOrACallWithoutHttp() {
     for (String path : List.of("objects/directory/person", "actors/branch/1/person",
         "actors/branch/1/person?tagged=true")) {
