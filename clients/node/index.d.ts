@@ -165,8 +165,9 @@ export interface Holdfast extends Types {
   /**
    * Runs up to 1,000 calls of several objects as one: either all take effect or none, and nobody sees a part of it. The
    * function must not await the calls that it makes, but can pass their promises to later ones. Returns their results.
+   * With an idempotency key, a repeat of the same calls gets the first results.
    */
-  batch(record: (together: Together) => void): Promise<any[]>;
+  batch(record: (together: Together) => void, options?: Pick<Terms, 'idempotencyKey'>): Promise<any[]>;
   /**
    * Ends the session: the host releases the locks that its proxies hold, and cancels their waiting calls. Later calls
    * reject with Unavailable.
@@ -315,8 +316,9 @@ export interface Terms {
    */
   guard?: { lock: string; token: number; signal?: AbortSignal };
   /**
-   * For an actor: it runs the first call with this key, and a repeat gets the first answer, also in another process.
-   * 1 to 255 characters. `undefined` is a TypeError, so that a missing id does not go unnoticed.
+   * For a method of an actor or a durable object, or for a batch: the first call with this key runs, and a repeat gets
+   * the first answer, also in another process. 1 to 255 characters. `undefined` is a TypeError, so that a missing id
+   * does not go unnoticed.
    */
   idempotencyKey?: string | Literal;
   /** With true, the proxy means the present object alone, not the next one of its name. */

@@ -200,8 +200,11 @@ class Holdfast {
   }
 
   /** Runs the calls that `record` makes as one: all take effect, or none. It gets a function for the objects. */
-  batch(record) {
-    return together(this.host, record);
+  async batch(record, options = {}) {
+    if (typeof options !== 'object' || Object.keys(options).some((name) => name !== 'idempotencyKey')) {
+      throw new TypeError('the only option of a batch is its key: batch(record, { idempotencyKey })');
+    }
+    return together(this.host.with(options), record);
   }
 
   /** Each proxy is a holder of its own: two proxies of one lock exclude each other. */

@@ -15,6 +15,9 @@ const WATCH_MS = 20_000;
 /** Makes a call of an operation: (operation, arguments) => promise. Proxies of batches have their own. */
 const CALL = Symbol('call');
 
+/** Gives the proxy for a batch: (call) => the same object, with that function as its CALL. */
+const RECORDER = Symbol('recorder');
+
 /** What a proxy means. */
 const TARGET = Symbol('target');
 
@@ -350,6 +353,10 @@ class SharedObject {
     return this.#caller.call(this.#target, operation, given, args);
   }
 
+  [RECORDER](call) {
+    return Object.create(this, { [CALL]: { value: call } });
+  }
+
   [BLOCK](isRead, run) {
     return this.#caller.inBlock(isRead, run);
   }
@@ -380,7 +387,7 @@ class SharedObject {
     const sent = new Promise((resolve) => {
       send = resolve;
     });
-    record(Object.create(this, { [CALL]: { value: (operation, given) => {
+    record(this[RECORDER]((operation, given) => {
       if (!send) throw new TypeError('the batch has been sent and takes no more calls');
       const args = outgoing.collect(() => operation.encode(given));
       const index = calls.push(`{"op":${encode(operation.name)},"args":${args}}`) - 1;
@@ -388,7 +395,7 @@ class SharedObject {
       const answer = sent.then((results) => results[index]);
       answer.catch(() => {}); // whoever awaits the batch hears of it
       return answer;
-    } } }));
+    }));
     outgoing.text = `[[${calls.join()}]]`;
     const results = this[CALL](COMMON.batch, [], outgoing);
     send(results);
@@ -449,5 +456,6 @@ function sameObject(one, other) {
 }
 
 module.exports = {
-  BLOCK, CALL, Caller, Operation, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, WATCH, onAbort, sameObject,
+  BLOCK, CALL, Caller, Operation, RECORDER, SESSION, SIGNAL, SharedObject, TARGET, TERMS, Target, WATCH, onAbort,
+  sameObject,
 };

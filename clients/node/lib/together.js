@@ -1,12 +1,12 @@
 'use strict';
 const { errors } = require('./errors.js');
-const { CALL, SESSION, TARGET, TERMS } = require('./shared-object.js');
+const { RECORDER, SESSION, TARGET, TERMS } = require('./shared-object.js');
 
 /** The arguments of a call: by position, or by name if one before others is left out. */
 function argumentsOf({ parameters }, given) {
   const length = given.findLastIndex((each) => each !== undefined) + 1;
   const args = given.slice(0, length);
-  if (!args.includes(undefined)) return args;
+  if (!parameters || !args.includes(undefined)) return args;
   return Object.fromEntries(args.flatMap((each, i) => (each === undefined ? [] : [[parameters[i], each]])));
 }
 
@@ -55,7 +55,7 @@ async function together(host, record) {
 
   function add(target, operation, given) {
     if (!send) throw new TypeError('the batch has been sent and takes no more calls');
-    if (/^(acquire|release)/.test(operation.name)) {
+    if (operation.parameters && /^(acquire|release)/.test(operation.name)) { // a class may have such methods
       throw new TypeError('a batch over several objects can only look at locks; acquire the lock before, '
         + 'and release it afterwards');
     }
@@ -77,13 +77,14 @@ async function together(host, record) {
     const { guard: own, idempotencyKey } = object[TERMS];
     if (idempotencyKey !== undefined) {
       throw new errors.BadArguments(
-        'a call in a batch cannot have an idempotency key; call the actor outside the batch');
+        'a call in a batch cannot have an idempotency key of its own; give one to the whole batch: '
+        + 'holdfast.batch(record, { idempotencyKey })');
     }
     if (own && guard && (own.lock !== guard.lock || own.token !== guard.token)) {
       throw new TypeError('one lock guards a batch; pass proxies that are guarded by the same one');
     }
     guard ??= own;
-    return Object.create(object, { [CALL]: { value: (operation, given) => add(object[TARGET], operation, given) } });
+    return object[RECORDER]((operation, given) => add(object[TARGET], operation, given));
   };
   of.must = (answer, be, value) => {
     if (!numbers.has(answer)) throw new TypeError('pass what a call of the batch returned');

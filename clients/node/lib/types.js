@@ -6,7 +6,7 @@ const { TYPES } = require('./generated.js');
 const { camel } = require('./listeners.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
 const { map } = require('./pool-map.js');
-const { BLOCK, CALL, Operation, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
+const { BLOCK, CALL, Operation, RECORDER, SIGNAL, SharedObject, TERMS } = require('./shared-object.js');
 
 /** The class of the proxies of each built-in type, by the type's name. */
 const PROXIES = Object.create(null);
@@ -172,6 +172,10 @@ class HostedObject extends SharedObject {
   constructor(...given) {
     super(...given);
     return new Proxy(this, { get: member });
+  }
+
+  [RECORDER](call) {
+    return new Proxy(super[RECORDER](call), { get: member });
   }
 
   describe(...given) {

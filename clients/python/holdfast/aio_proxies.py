@@ -471,8 +471,11 @@ class Remote(Proxy):
         def call(*args: Any, **named: Any) -> Any:
             if may_pass_listener(via, args, named):
                 return via._line.listeners.call(Outgoing(via, name, args, named))
-            return via._send(name, encoded_named(args, named)) if named else via._call(name, *args)
+            return via._call_named(name, args, named) if named else via._call(name, *args)
         return method_at(self, name, call)
+
+    def _call_named(self, op: str, args: Any, named: Any) -> Answer[Any]:
+        return self._send(op, encoded_named(args, named))
 
     def _identity(self) -> Any:
         """Until its object is found, a proxy equals only itself."""

@@ -26,19 +26,21 @@ def within(proxy: P, seconds: Time) -> P:
 
 
 def idempotent(actor: P, key: str) -> P:
-    """A proxy of the same actor whose call has an idempotency key. The actor runs the first call with this key, and a
-    repeat gets the first answer, also in another process: `idempotent(account, event.id).pay(20)`"""
+    """A proxy of the same actor or durable object whose call has an idempotency key. The object runs the first call
+    with this key, and a repeat gets the first answer, also in another process: `idempotent(account, event.id).pay(20)`.
+    A batch takes one key for all its calls: `with idempotent(m.batch(), event.id) as together:`"""
     if not isinstance(key, str):
         raise TypeError("an idempotency key is a str, not %s" % type(key).__name__)
-    if of_kit := getattr(type(actor), "_with_idempotency_key", None):
-        return of_kit(actor, key)  # type: ignore[no-any-return]
+    if own_way := getattr(type(actor), "_with_idempotency_key", None):  # of a batch, or of a kit's proxy
+        return own_way(actor, key)  # type: ignore[no-any-return]
     others = re.sub(IDEMPOTENCY_KEY + r'"(\\.|[^"\\])*"', "", actor._tail)  # type: ignore[attr-defined]
     return actor._with(_tail=others + IDEMPOTENCY_KEY + json.dumps(key))  # type: ignore[attr-defined,no-any-return]
 
 
 def refuse_key_in_batch(proxy: Any) -> None:
     if IDEMPOTENCY_KEY in proxy._tail:
-        raise BadArguments("a call in a batch cannot have an idempotency key; call the actor outside the batch")
+        raise BadArguments("a call in a batch cannot have an idempotency key of its own; give one to the whole "
+                           "batch: holdfast.idempotent(m.batch(), key)")
 
 
 def guarded(proxy: P, held: "Watched") -> P:
@@ -113,11 +115,15 @@ class Batch(Generic[P]):
         self._calls: List[Dict[str, Any]] = []
         self._results: Optional[List[Any]] = None
 
-    def add(self, op: str, *args: Any) -> Answer[Any]:
+    def _with_idempotency_key(self, key: str) -> "Batch[P]":
+        self._proxy = idempotent(self._proxy, key)
+        return self
+
+    def add(self, op: str, /, *args: Any, **named: Any) -> Answer[Any]:
         """Adds an operation by its own name."""
         number = len(self._calls)
         leave_to_host(self._proxy._at, op, args, "batch")
-        self._calls.append({"op": op, "args": list(args)})
+        self._calls.append({"op": op, "args": in_one_form(op, list(args), named)})
         return Answer(lambda: self._result(number))
 
     def _result(self, number: int) -> Any:
@@ -141,6 +147,14 @@ class Batch(Generic[P]):
             self._results = await self._proxy._call("batch", self._calls)
 
 
+def in_one_form(op: str, args: List[Any], named: Dict[str, Any]) -> Any:
+    """The arguments of a call in a batch: a list by position, or a dict by name."""
+    if named and (args or any(isinstance(each, Answer) for each in named.values())):
+        raise TypeError("%s() is part of a batch, which takes arguments by name only if all have names and none is the "
+                        "result of another call; pass them by position" % op)
+    return named or args
+
+
 class _Collector:
     """A proxy whose calls become parts of a batch."""
 
@@ -151,6 +165,9 @@ class _Collector:
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
         return self._batch.add(op, *args)  # type: ignore[attr-defined,no-any-return]
+
+    def _call_named(self, op: str, args: Any, named: Dict[str, Any]) -> Answer[Any]:
+        return self._batch.add(op, *args, **named)  # type: ignore[attr-defined,no-any-return]
 
     def _send(self, op: str, arguments: str) -> Any:
         raise TypeError("%s() is part of a batch, which takes no arguments by name; pass them by position" % op)

@@ -547,6 +547,9 @@ class Remote(Proxy, metaclass=ABCMeta):
             raise AttributeError(name)
         return method_at(self, name, _Method(for_method(self, name), name))
 
+    def _call_named(self, op: str, args: Any, named: Any) -> Any:
+        return self._send(op, encoded_named(args, named))
+
     def __call__(self, *args: Any) -> Any:
         return self._call("__call__", *args)
 
@@ -594,7 +597,7 @@ class _Method:
             return self.object._line.listeners.call(Outgoing(self.object, self.name, args, named))
         if not named:
             return self.object._call(self.name, *args)
-        return self.object._send(self.name, encoded_named(args, named))
+        return self.object._call_named(self.name, args, named)
 
 
 def _methods_of(proxy: Remote) -> ListOf[str]:

@@ -1,8 +1,9 @@
 """Calls of several objects that take effect together, or not at all."""
 from typing import Any, Dict, List, Optional
 
+from .actor_names import proxy_type
 from .aio_batches import BatchLine
-from .calls import Answer, collecting, guard_of, guarded, refuse_key_in_batch
+from .calls import Answer, collecting, guard_of, guarded, idempotent, in_one_form, refuse_key_in_batch
 from .comparisons import leave_to_host
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
 from .protocol import INCARNATION, SEVERAL
@@ -39,6 +40,10 @@ class Together:
         self._guard_as(proxy)
         return collecting(proxy, _Object(self, proxy))
 
+    def _with_idempotency_key(self, key: str) -> "Together":
+        self._host = idempotent(self._host, key)
+        return self
+
     def _guard_as(self, proxy: Any) -> None:
         held, before = guard_of(proxy), guard_of(self._host)
         if held is None:
@@ -56,14 +61,14 @@ class Together:
         self.calls[result.number]["must"] = {"be": be, "value": in_ms(value) if result._is_time else value}
         return result
 
-    def add(self, proxy: Any, op: str, args: List[Any]) -> Part:
+    def add(self, proxy: Any, op: str, args: List[Any], named: Optional[Dict[str, Any]] = None) -> Part:
         """Adds an operation by its own name."""
-        if op.startswith(("acquire", "release")):
+        if op.startswith(("acquire", "release")) and not hasattr(type(proxy), "_kind"):  # a class may have such methods
             raise TypeError("a batch over several objects can only look at locks; acquire the lock before, and release "
                             "it afterwards")
         refuse_key_in_batch(proxy)
         self._guard_as(proxy)
-        call: Dict[str, Any] = {"op": op, "args": args}
+        call: Dict[str, Any] = {"op": op, "args": in_one_form(op, args, named or {})}
         for place, each in enumerate(args):
             if isinstance(each, Part):
                 if each.batch is not self:
@@ -133,7 +138,7 @@ class Together:
         while error[0] is None and self.calls:
             for proxy, call in zip(self._objects, self.calls):
                 await proxy  # which finds the object, if nobody has used it yet
-                if proxy._at.type == "schedule":
+                if proxy_type(proxy._at) == "schedule":
                     await proxy._line.make(proxy._line.planned(call["op"], call["args"]))
             lives = self._lives()
             host = self._host._with(_line=BatchLine(self._host._line, tuple({each._prefix for each in self._objects})))
@@ -156,6 +161,6 @@ class _Object:
     def __init__(self, batch: Together, proxy: Any) -> None:
         self._batch, self._proxy = batch, proxy
 
-    def add(self, op: str, *args: Any) -> Part:
+    def add(self, op: str, /, *args: Any, **named: Any) -> Part:
         """As Batch.add()."""
-        return self._batch.add(self._proxy, op, list(args))
+        return self._batch.add(self._proxy, op, list(args), named)

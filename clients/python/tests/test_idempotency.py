@@ -84,7 +84,7 @@ class KeysTest(unittest.TestCase):
             account = m.actor("account", 1)
             self.assertRaisesRegex(TypeError, "not NoneType", holdfast.idempotent, account, None)
             with self.assertRaisesRegex(holdfast.BadArguments, "batch"), m.batch() as together:
-                self.assertRaisesRegex(TypeError, "by position", together(account).pay, amount=20)
+                self.assertRaisesRegex(TypeError, "by position", together(account).pay, 20, note="tea")
                 together(holdfast.idempotent(account, "k")).pay(20)
 
 

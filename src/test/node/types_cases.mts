@@ -30,6 +30,7 @@ const results: unknown[] = await stock.batch((calls) => {
   calls.set('apples', pears ?? 0);
   calls.delete('pears');
 });
+await holdfast.batch((together) => together(stock).set('apples', 1), { idempotencyKey: 'delivery-81' });
 
 const lock: SharedLock = holdfast.lock('stock-lock');
 const sum: number = await lock.using(async (hold: Hold) => {
