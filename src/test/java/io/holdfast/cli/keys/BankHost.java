@@ -3,6 +3,7 @@ package io.holdfast.cli.keys;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.CommandRun.succeeded;
 
+import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
@@ -11,6 +12,7 @@ import io.holdfast.kit.TestHost;
 import io.holdfast.server.HostVerticle;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +39,13 @@ final class BankHost implements AutoCloseable {
   private final String token;
   private final HttpClient web = HttpClient.newHttpClient();
 
-  BankHost(Path directory, String data) throws IOException {
+  /** Each of {@code more} is the rest of a {@code users} command. */
+  BankHost(Path directory, String data, String... more) throws IOException {
     this.directory = directory;
     if (!Files.exists(directory.resolve("ana"))) {
       Stream.of("add ana --key-file ana", "allow ana account/* reads", "add web", "allow web * *",
           "allow web  *").forEach(this::users);
+      Stream.of(more).forEach(this::users);
     }
     token = users("token web");
     await(vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(JsonObject.of(
@@ -54,6 +59,11 @@ final class BankHost implements AutoCloseable {
 
   private String users(String words) {
     return String.join("", succeeded(CommandRun.run(directory, Map.of(), ("users " + words).split(" "))).out());
+  }
+
+  /** The user's key is in the file of the same name. */
+  Future<SharedObjects> connectAs(String user) {
+    return SharedObjects.connect(vertx, BridgeAddress.of(bridge, directory.resolve(user)).withUser(user));
   }
 
   String deploy(Deployable more) {
@@ -80,11 +90,15 @@ final class BankHost implements AutoCloseable {
 
   /** Returns the status and the body. Without a body, it is a GET. */
   String request(String path, String body, String... headers) throws IOException, InterruptedException {
+    HttpResponse<String> answer = send(path, body, headers);
+    return answer.statusCode() + " " + answer.body().strip();
+  }
+
+  HttpResponse<String> send(String path, String body, String... headers) throws IOException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + http + path))
         .header("Authorization", "Bearer " + token)
         .method(body == null ? "GET" : "POST", body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-    var answer = web.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
-    return answer.statusCode() + " " + answer.body().strip();
+    return web.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
   }
 
   @Override
