@@ -77,11 +77,14 @@ final class InnerRoutes implements Consumer<Call> {
     PartitionLayout layout = directory.layout();
     if (inner.isOfBatch() && !Objects.equals(layout.keyOf(name), layout.keyOf(inner.batchName()))) {
       call.fail(new BadArguments("'" + inner.batchName() + "' and '" + name + "' are not bound to be in the same "
-          + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with one"));
+          + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with "
+          + "one"));
     } else if (layout.partitionOf(name) != layout.partitionOf(root.name())) {
       inOtherPartition(inner, root);
     } else if (name.isEmpty()) {
       call.fail(new BadArguments("a batch takes calls of objects, each with the name of its 'object'"));
+    } else if (call.operation().startsWith("$") && !BatchRun.isOne(call)) { // some are answered beside the turns
+      inner.stayOutside(Joining.ONLY_OWN_OPERATIONS);
     } else if (!router.callHere(inner)) {
       notHere(inner, root);
     }
