@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 final class RollingRun {
   private static final String SINGLETON = "{1}singleton";
   private static final String REENTRANT = "{2}reentrant";
-  private static final String DURABLE = "{3}durable";
+  /** In the partition of the books, with which it changes in one transaction. */
+  private static final String DURABLE = "{4}durable";
   /** The others call it before they answer. */
   private static final String BOOKS = "{4}books";
   private static final int CLIENTS = 5;
