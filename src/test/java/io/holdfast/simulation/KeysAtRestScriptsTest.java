@@ -88,7 +88,8 @@ class KeysAtRestScriptsTest {
   private static Future<Value> creditTwice(String payee) {
     Vertx vertx = Vertx.currentContext().owner();
     Host host = Host.of(vertx).orElseThrow();
-    Origin origin = Origin.current();
+    // Only a call that stays outside the transaction, as one over the bridge does, can change another partition.
+    Origin origin = host.role(1).isPresent() ? Origin.current().in(null) : Origin.current();
     return credit(host, payee, origin)
         .compose(first -> Future.<Long>future(due -> vertx.setTimer(200, due::complete)))
         .compose(later -> credit(host, payee, origin));

@@ -126,9 +126,8 @@ final class TransactionRun {
 
         @Override
         public Future<Long> call(NestedCall inner) {
-          // A question begins no transaction, and has no place in the order of the other calls.
-          boolean asks = inner.act() == Act.READ && id.contains(".")
-              && OF_THREAD.get().calls.get(id).order() == Order.ONE_BY_ONE;
+          // A question has no place in the order of the other calls.
+          boolean asks = inner.act() == Act.READ && OF_THREAD.get().calls.get(id).order() == Order.ONE_BY_ONE;
           return asks ? ask(inner.toCall()).map(inner::resultOf) : super.call(inner);
         }
       });

@@ -6,10 +6,8 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
-import io.holdfast.model.Origin;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
-import io.holdfast.object.transaction.CallFrame;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.function.BiFunction;
@@ -53,11 +51,8 @@ public final class OperationScope extends EffectScope {
     if (activation.cause() == Activation.Cause.REFUSAL) {
       throw new IllegalStateException("refused() cannot wait for an answer; send this actor a message, and ask there");
     }
-    // A question alone begins no transaction, because that would hold the other actor until this operation ends.
-    Origin origin = activation.origin().scope() instanceof CallFrame frame && frame.transaction.hasBegun()
-        ? activation.origin() : activation.origin().in(null);
     return home.inOperation(home.ask(new CallData(CallTarget.of(target), operation, arguments, Caller.anonymous(),
-        home.clock().nowMs() + LONGEST_ASK_MS, null, origin, activation.trace())), activation.context());
+        home.clock().nowMs() + LONGEST_ASK_MS, null, activation.origin(), activation.trace())), activation.context());
   }
 
   /**

@@ -73,11 +73,6 @@ public final class Transaction {
     return call.age();
   }
 
-  /** Whether its code has made a call. */
-  public boolean hasBegun() {
-    return phase != Phase.ALONE;
-  }
-
   public boolean isOpen() {
     return phase == Phase.OPEN;
   }
