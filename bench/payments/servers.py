@@ -23,7 +23,7 @@ JAVA_ACTORS = ["--classpath", str(ROOT / "target/bench"), "--actors", "io.holdfa
 
 
 class Server(NamedTuple):
-    address: list[str]  # the arguments of payer.mjs
+    address: list[str]  # the arguments of its client
     pids: list[int]
     start_again: Optional[Callable[[], int]] = None  # of a single server: waits until it is ready, and gives its pid
     collections: Optional[Path] = None  # the log of the first host's garbage collector
@@ -140,9 +140,42 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
                   data / f"gc-{processes[0].pid}")
 
 
+def java(*groups: str, own: str = "") -> list[str]:
+    """The command with these groups of conf/jvm.options, which give way to own options as they do in the launcher."""
+    lines = [line.split() for line in (ROOT / "conf/jvm.options").read_text().splitlines() if line.strip()]
+    return ["java", f"-Dlogback.configurationFile={ROOT}/conf/logback.xml", *(
+        words[1] for words in lines if words[0] in groups and not any(word in own for word in words[2:])), *own.split()]
+
+
+def application(stack: contextlib.ExitStack, program: list[str], hosts: int) -> Server:
+    """Runs a Java program that takes the config of its HostVerticle. The address has the key and all bridges."""
+    data, key = _directory(stack), secrets.token_hex()
+    (data / "key").write_text(key)
+    (data / "secret").write_text(secrets.token_hex())
+    pages = Path("/sys/kernel/mm/transparent_hugepage/enabled")
+    command = java("all", "serve", *(["madvise"] if pages.exists() and "[madvise]" in pages.read_text() else []),
+                   own="-Xmx1g " + os.environ.get("HOLDFAST_JAVA_OPTS", ""))
+    bridges = {"127.0.0.1:%d" % _free_port(): "127.0.0.1:%d" % _free_port() for _ in range(hosts)}
+    processes = []
+    for number, (member, bridge) in enumerate(bridges.items()):
+        config: dict[str, Any] = {"data": str(data / str(number)), "authkeyFile": str(data / "key"), "bridge": bridge,
+                                  "python": "off", "http": {"address": "off"}}
+        if hosts > 1:
+            config["cluster"] = {"address": member, "join": list(bridges), "expect": hosts, "logPort": _free_port(),
+                                 "eventBusPort": _free_port(), "secretFile": str(data / "secret")}
+        processes.append(start(stack, [*command, *program, json.dumps(config)], stderr=_log(stack)))
+    for process in processes:
+        _ready(process)
+    return Server([key, json.dumps(bridges)], [process.pid for process in processes])
+
+
 def floor(stack: contextlib.ExitStack) -> Server:
     process = start(stack, ["node", HERE / "floor.mjs", _directory(stack) / "log"], stderr=_log(stack))
     return Server(["floor", _ready(process).strip()], [process.pid])
+
+
+def has_postgres() -> bool:
+    return bool(glob.glob("/usr/lib/postgresql/*/bin/initdb") or shutil.which("initdb"))
 
 
 def postgres_programs() -> Path:
@@ -150,11 +183,12 @@ def postgres_programs() -> Path:
     return Path(found[0] or sys.exit("PostgreSQL is missing: install postgresql from Debian or conda-forge")).parent
 
 
-def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE / "tables.sql") -> Server:
+def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE / "tables.sql",
+             for_node: bool = True) -> Server:
     """With standbys, a commit waits until one of them has it on disk."""
     programs, data, password = postgres_programs(), _directory(stack), secrets.token_hex()
     modules = ROOT / "target/bench-node"
-    if not (modules / "node_modules/pg").exists():
+    if for_node and not (modules / "node_modules/pg").exists():
         subprocess.check_call(["npm", "install", "--silent", "--no-audit", "--no-fund", "--prefix", modules, "pg@8"])
     options: dict[str, Any] = {"cwd": data, "stderr": _log(stack)}
     if os.getuid() == 0:  # PostgreSQL does not run as root
@@ -183,8 +217,8 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
         return pids[-1]
 
     (data / "password").write_text(password)
-    run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", "scram-sha-256", "--no-locale",
-        "--no-sync")
+    method = "scram-sha-256" if for_node else "md5"  # pgbench connects in each round, and SCRAM would take much of it
+    run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", method, "--no-locale", "--no-sync")
     primary = serve("primary", *(["--synchronous_standby_names=ANY 1 (*)"] if standbys else []))
     for number in range(standbys):
         run("pg_basebackup", "-d", primary, "-D", "standby%d" % number, "--write-recovery-conf", "--checkpoint=fast")
