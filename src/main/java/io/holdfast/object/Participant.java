@@ -63,6 +63,7 @@ public final class Participant {
   private volatile Transaction holder; // null for none. The root has it before it is a member
   private Member member; // this and the next: null unless it is one
   private Drafts drafts;
+  private boolean hasAnswered; // the outermost call, which only the turn may fail from then on
   private CallFrame running; // whose code runs here; else null
   private Call standIn; // keeps the answer of a client's batch at a built-in object; else null
   private Map<String, Guard> guards = Map.of(); // by lock: the tokens that are stored with the commit
@@ -403,6 +404,7 @@ public final class Participant {
       turn.removedElsewhere();
     }
     turn.finish(call, result, failure);
+    hasAnswered = true;
     own.record = turn.record();
     List<TurnRecord> all = new ArrayList<>(ofOthers);
     if (own.record != null) {
@@ -468,6 +470,9 @@ public final class Participant {
     turns.begin();
     runTurn.accept(() -> {
       lastStep.run();
+      if (member != own) { // the journal has refused the record, which has ended the object
+        return;
+      }
       Drafts ended = drafts;
       forget();
       turn.inNameOf(failure == null ? null : call, () -> ended.end(failure));
@@ -488,6 +493,7 @@ public final class Participant {
     member = null;
     holder = null;
     drafts = null;
+    hasAnswered = false;
     running = null;
     standIn = null;
     keyed = null;
@@ -499,7 +505,7 @@ public final class Participant {
   Call breakOff() {
     Transaction transaction = holder;
     CallFrame begun = running;
-    boolean hadBegun = member != null && turn.answers().isEmpty();
+    boolean hadBegun = member != null && !hasAnswered && turn.answers().isEmpty();
     forget();
     if (transaction == null && begun != null) {
       transaction = begun.transaction;
