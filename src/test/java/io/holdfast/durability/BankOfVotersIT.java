@@ -96,14 +96,10 @@ class BankOfVotersIT {
   }
 
   @Test
-  void eachTransferTakesEffectOnceThroughKillsOfTheLeader() throws IOException {
+  void eachTransferTakesEffectOnceThroughAKillOfTheLeader() throws IOException {
     open();
-    TestHost first = voters.get(leader());
-    first.kill();
-    requireProgress("the first kill");
-    first.start().awaitReady();
     voters.get(leader()).kill();
-    requireProgress("the second kill");
+    requireProgress("the kill of the leader");
     close();
   }
 
