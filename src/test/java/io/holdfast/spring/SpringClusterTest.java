@@ -80,7 +80,7 @@ class SpringClusterTest {
 
     @Bean
     SharedVerticle bell() {
-      return SharedVerticle.durable("bell", Bell.class, () -> new Bell(this))
+      return SharedVerticle.durable("bell", Bell.class, () -> new Bell(this)).without("local")
           .listenerRemoval(Bell.class, "removeListener");
     }
   }

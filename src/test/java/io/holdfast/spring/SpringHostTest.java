@@ -146,7 +146,7 @@ class SpringHostTest {
     SharedVerticle till(Audit audit, ApplicationEventPublisher events, ApplicationContext context, Environment settings,
         Client proxiedByCglib, Runnable repository, Client product, ObjectProvider<Audit> later) {
       return SharedVerticle.durable("till", Till.class, () -> new Till(audit, events, context, settings,
-          proxiedByCglib, repository, product, later, context.getAutowireCapableBeanFactory()), "add");
+          proxiedByCglib, repository, product, later, context.getAutowireCapableBeanFactory()), "add").without("audit");
     }
 
     @Bean

@@ -52,7 +52,7 @@ class SpringKeysTest {
         beans.registerBean("early", Mailer.class, Mailer::new);
         beans.registerBean("late", Mailer.class, Mailer::new, definition -> definition.setLazyInit(true));
         beans.registerBean(SharedVerticle.class, () -> SharedVerticle.perKey("customer", Customer.class,
-            key -> new Customer(beans.getBean(key, Mailer.class))));
+            key -> new Customer(beans.getBean(key, Mailer.class))).without("mailer"));
       }, "holdfast.enabled=true", "holdfast.data=" + data)) {
         SharedObjects objects = context.getBean(SharedObjects.class);
         for (String key : List.of("early", "late")) {

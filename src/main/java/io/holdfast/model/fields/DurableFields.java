@@ -33,6 +33,7 @@ public final class DurableFields {
   private final StateMemory memory = new StateMemory();
   private final Bytes bytes = new Bytes();
   private final InstanceFactory factory; // null if it is unknown
+  private final Object proxy; // null unless calls reach the instance through one
   private final FieldDoubts doubts;
   private FactoryObjects made;
   private boolean isFactoryChecked;
@@ -53,7 +54,9 @@ public final class DurableFields {
    *
    * @param shared the layouts of the factory's other instances; null if it has no others
    */
-  public DurableFields(Object instance, FieldChoice choice, InstanceFactory factory, SharedLayouts shared) {
+  public DurableFields(Object given, FieldChoice choice, InstanceFactory factory, SharedLayouts shared) {
+    Object instance = SpringProxies.targetOf(given);
+    proxy = given == instance ? null : given;
     Class<?> root = instance.getClass();
     layouts = shared == null ? new FieldLayouts(root, choice, factory, false) : shared.of(root, choice, factory);
     this.factory = factory;
@@ -67,7 +70,7 @@ public final class DurableFields {
       throw new UnfitField("is a " + root.getName() + ", " + (layouts.of(root) instanceof Refused refused
           ? refused.why() : "which cannot take a stored state") + "; keep the data in fields of a class of your own");
     } else if (shared != null && !layouts.common.isKnown) {
-      factory.lookAtTwin(this::compareWith);
+      factory.lookAtTwin(twin -> compareWith(SpringProxies.targetOf(twin)));
       layouts.common.isKnown = true;
     }
   }
@@ -159,6 +162,7 @@ public final class DurableFields {
   public DictValue changed() {
     layouts.doubts = doubts;
     checkFactory();
+    SpringProxies.checkedTargetOf(proxy);
     try {
       while (!write()) {
         // The pass has learnt something, such as that an object is reachable twice.

@@ -13,13 +13,14 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
 
   void find() {
     made.handed.forEach((slot, object) -> {
-      if (hasData(object)) {
+      if (hasData(SpringProxies.targetOf(object))) {
         layouts.doubts.add(slot, "holds a " + object.getClass().getName() + " that the factory was handed, or that it "
             + "gives to other instances too; declare without(NAME) if that is a dependency, or " + (layouts.isShared
             ? "storing(NAME) if each key starts with its own copy"
             : "storing(NAME) if its data is the object's state"));
       }
     });
+    made.checkBeans();
     find(made.root);
   }
 
@@ -33,7 +34,11 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
     if (home.layout instanceof ObjectLayout layout) {
       for (Slot slot : layout.slots) {
         Object value = slot.get(home.object);
-        if (slot.isNamed || slot.isRebuilt || slot.isOfLibrary) {
+        Home child = home.children.get(slot.name);
+        if (child != null && child.isCommon && child.layout == SpringProxies.LAYOUT) {
+          layouts.doubts.add(slot, "holds a proxy of Spring that other instances have too, so it cannot have the "
+              + "state of one; make the bean a prototype that the factory asks for, or declare without(NAME)");
+        } else if (slot.isNamed || slot.isRebuilt || slot.isOfLibrary) {
           continue;
         } else if (value != null && ObjectParts.isFunction(value)) {
           findInFunction(layout, slot, value);
@@ -42,7 +47,7 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
           // For a final field, a restore can tell when the setting has changed.
           layouts.doubts.add(slot, "holds a text that the factory was handed; declare without(NAME) if that is a "
               + "setting, or storing(NAME) if it is the first value of the object's state");
-        } else if (slot.isTransient && !made.isDependency(value)) {
+        } else if (slot.isTransient && !slot.isSetting && !made.isDependency(value)) {
           findInTransient(slot, value);
         }
       }
@@ -61,6 +66,9 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
           + "Otherwise declare without(NAME)");
     }
     layouts.parts.walk(List.of(function), MOST_CAPTURED, part -> {
+      if (slot.isStored && made.isBean(part) && !made.isInState(part)) {
+        made.checkBean(slot, part);
+      }
       if (ObjectParts.isValue(part) || made.isFilled(part) || made.isDependency(part) || ObjectParts.isDependency(part)
           || part != function && made.pathOf(part) != null && !ObjectParts.isFunction(part)) {
         return false;

@@ -53,6 +53,8 @@ final class FactoryObjects {
     String path;
     /** Whether other instances have this very object, so that a restore must leave it as it is. */
     boolean isCommon;
+    /** Whether a proxy passes its calls to this very object, so that no copy can replace it. */
+    boolean isTarget;
 
     Home(Object object, FieldLayout layout) {
       this.object = object;
@@ -82,6 +84,8 @@ final class FactoryObjects {
   boolean hasBeans;
   /** The undeclared fields that lead to an object which the factory has not made for this instance alone. */
   final Map<Slot, Object> handed = new LinkedHashMap<>(2);
+  /** The beans that it does not store, each with an undeclared field that leads to it. */
+  private final List<Visit> usedBeans = new ArrayList<>(0);
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private final FieldLayouts layouts;
@@ -102,10 +106,14 @@ final class FactoryObjects {
     Deque<Visit> inItems = new ArrayDeque<>(); // later, so that an object with a field of its own gets a home
     while (!inFields.isEmpty() || !inItems.isEmpty()) {
       Visit next = inFields.isEmpty() ? inItems.poll() : inFields.poll();
-      FieldLayout layout = next.object == null ? null : layouts.of(next.object.getClass());
+      FieldLayout layout = next.object == null ? null
+          : layouts.isAdvised(next.object) ? SpringProxies.LAYOUT : layouts.of(next.object.getClass());
       if (layout instanceof Given || layout != null && next.object.getClass() == Object.class
           || beans.include(next.object) && !isStoredBean(next)) {
         give(next);
+        if (next.holder != null && (beans.include(next.object) || SpringProxies.include(next.object))) {
+          usedBeans.add(next);
+        }
       } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
         look(noteIfHanded(next), layout, visit -> (visit.parent == null ? inItems : inFields).add(visit),
             unstored::add);
@@ -148,6 +156,22 @@ final class FactoryObjects {
     home.children.values().forEach(this::noteData);
   }
 
+  /** Adds a doubt for each undeclared field that leads to a bean with data. */
+  void checkBeans() {
+    usedBeans.forEach(bean -> checkBean(bean.holder, bean.object));
+  }
+
+  /** The same for a bean that a call has looked up, and has put into the state. */
+  void checkIfLookedUp(Slot holder, Object object) {
+    if (!paths.containsKey(object) && !seen.contains(object) && beans.include(object)) {
+      checkBean(holder, object);
+    }
+  }
+
+  void checkBean(Slot holder, Object bean) {
+    layouts.beanData.check(holder, bean, beans);
+  }
+
   /** Whether the factory has made it, and it is stored. */
   boolean isInState(Object object) {
     return seen.contains(object);
@@ -156,6 +180,11 @@ final class FactoryObjects {
   /** Whether a restore gives this very object its data. */
   boolean isFilled(Object object) {
     return filled.contains(object);
+  }
+
+  /** Whether it is a dependency that each instance gets from the factory or the container. */
+  boolean isGiven(Object object) {
+    return !seen.contains(object) && (paths.containsKey(object) || beans.include(object));
   }
 
   boolean isBean(Object object) {
@@ -191,6 +220,10 @@ final class FactoryObjects {
       visit.parent.children.put(visit.name, home);
       home.stored = beans.storedIn(visit.parent, visit.name);
       home.path = visit.path;
+      home.isTarget = visit.parent.layout == SpringProxies.LAYOUT;
+      if (layout == SpringProxies.LAYOUT) { // a state in which it was a dependency may refer to it
+        byPath.put(visit.path, object);
+      }
       if (!(layout instanceof Holding holding) || holding.fill() != null) {
         filled.add(object);
       }

@@ -82,7 +82,7 @@ final class FactorySettings {
     }
     try {
       factory.lookAtTwin(twin -> {
-        Home root = new FactoryObjects(twin, layouts, layouts.choice.beans(), null).root;
+        Home root = new FactoryObjects(SpringProxies.targetOf(twin), layouts, layouts.choice.beans(), null).root;
         for (Difference each : differences) {
           Home home = find(root, each.home.path);
           each.slot.variesByInstance = home == null || home.layout != each.home.layout

@@ -80,7 +80,7 @@ public record FieldChoice(Map<Declaration, Set<String>> names, Map<String, Objec
     return field.getDeclaringClass().isAssignableFrom(root) ? field.getName() : fullName(field);
   }
 
-  private static String fullName(Field field) {
+  static String fullName(Field field) {
     return field.getDeclaringClass().getSimpleName() + "." + field.getName();
   }
 

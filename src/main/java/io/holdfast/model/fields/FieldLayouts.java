@@ -30,6 +30,7 @@ final class FieldLayouts {
   /** Those of the state that is being written or read. */
   FieldDoubts doubts;
   final CommonObjects common = new CommonObjects(this);
+  final BeanData beanData = new BeanData(this);
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
   final Class<?> root;
@@ -67,6 +68,12 @@ final class FieldLayouts {
   /** As {@link Dependencies#mayHoldData}, which is too slow for each call. */
   boolean mayHoldData(Class<?> dependency) {
     return withData.computeIfAbsent(dependency, type -> Dependencies.mayHoldData(type, classNames));
+  }
+
+  /** Whether it is a proxy of Spring around an object of the application, which may have data. */
+  boolean isAdvised(Object object) {
+    Object target = SpringProxies.targetOf(object);
+    return target != object && of(target.getClass()) instanceof ObjectLayout && parts.isOwn().test(target.getClass());
   }
 
   static Class<?> boxed(Class<?> type) {

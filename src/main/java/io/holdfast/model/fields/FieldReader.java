@@ -585,7 +585,7 @@ final class FieldReader {
 
   /** A configuration that the factory was given is not the object's own to overwrite, so it gets a copy of that. */
   private Object inPlace(Home home, ObjectLayout layout) {
-    if (home != made.root && (home.isCommon || layout.looksImmutable())) {
+    if (home != made.root && (home.isCommon || layout.looksImmutable() && !home.isTarget)) {
       Object copy = NestedConstructors.bare(layout.type);
       layout.slots.forEach(slot -> slot.set(copy, slot.get(home.object)));
       home.object = copy;

@@ -182,8 +182,11 @@ final class FieldWriter {
       } else if (layout instanceof Given && isStoredAddress(object)) {
         ValueJson.write(out, StoredAddresses.write(object));
       } else if (home != null && home.object == object) {
-        define(object, layout, declared, home, Maker.FACTORY);
+        define(object, home.layout, declared, home, Maker.FACTORY);
       } else if (!refer(object, layout)) {
+        if (layout instanceof Given && layouts.isAdvised(object)) {
+          throw new UnfitField(SpringProxies.NOT_REMADE);
+        }
         define(object, layout, home == null ? declared : ANY, home, Maker.READER);
       }
     }
@@ -234,6 +237,7 @@ final class FieldWriter {
       if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
         hashing.check(layouts.doubts);
       }
+      made.checkIfLookedUp(holder, object);
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
@@ -532,7 +536,12 @@ final class FieldWriter {
     boolean isScalar = value == null || slot.type.isPrimitive() || value instanceof String;
     boolean hasProxies = !isScalar && StoredProxies.areIn(slot, value, made);
     boolean isKept = kept != null && !slot.isStored && kept.containsKey(slot.name); // an earlier class has stored it
-    if (isKept || !hasProxies && (home != null ? comesFromFactory(value, isScalar, home, slot)
+    boolean isAdvised = !isScalar && slot.isStored && layouts.isAdvised(value);
+    if (isAdvised) {
+      made.checkIfLookedUp(holder, value);
+    }
+    if (isKept || !hasProxies && (!isAdvised || made.isGiven(value))
+        && (home != null ? comesFromFactory(value, isScalar, home, slot)
         : (!slot.isStored || !isScalar && !isStoredAddress(value))
             && ofConstructors.supplies(owner, layout, slot, value))) {
       if (home != null) {

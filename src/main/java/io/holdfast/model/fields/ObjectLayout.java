@@ -63,6 +63,8 @@ final class ObjectLayout implements FieldLayout {
     final boolean takesDependencies;
     /** Whether the deployment leaves it out. */
     final boolean isNamed;
+    /** Whether Spring fills it with a property. Such a field counts as transient. */
+    final boolean isSetting;
     /** Whether only the keyword leaves it out. */
     final boolean isTransient;
     /** Such a field is stored unless it is as the factory has made it. */
@@ -89,7 +91,8 @@ final class ObjectLayout implements FieldLayout {
       isState = choice.declares(FieldChoice.Declaration.STORING, field, root);
       isRebuilt = choice.declares(FieldChoice.Declaration.REBUILDING, field, root);
       isOfLibrary = choice.isOfLibrary(owner, root);
-      isTransient = isMarked && !isNamed && !isState;
+      isSetting = BeanData.isSetting(field);
+      isTransient = (isMarked || isSetting) && !isNamed && !isState;
       holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
       takesDependencies = Dependencies.include(type);
       isDependency = !isNamed && !isTransient && !holdsAddresses && takesDependencies;

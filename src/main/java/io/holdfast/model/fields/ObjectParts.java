@@ -44,6 +44,11 @@ record ObjectParts(Predicate<Class<?>> isOwn) {
     }
   });
 
+  /** The instance fields that can be read, without those of the JDK's superclasses. */
+  static List<Field> fieldsOf(Class<?> type) {
+    return FIELDS.get(type);
+  }
+
   static boolean isValue(Object object) {
     return object == null || KINDS.get(object.getClass()) == Kind.VALUE;
   }

@@ -82,6 +82,10 @@ record StaticFields(Class<?> root, FieldChoice choice, Collection<Class<?>> ofSt
     }
   }
 
+  static boolean isUnmodifiable(Class<?> collection) {
+    return UNMODIFIABLE.matcher(collection.getName()).find();
+  }
+
   private boolean isMutable(Object value, Field field, int depth) {
     Class<?> type = value.getClass();
     if (type.isArray() || type.getName().equals("java.util.Arrays$ArrayList")) {
@@ -89,7 +93,7 @@ record StaticFields(Class<?> root, FieldChoice choice, Collection<Class<?>> ofSt
       return depth == 0 && !field.getName().equals(field.getName().toUpperCase(Locale.ROOT))
           && (!type.isArray() || Array.getLength(value) > 0);
     } else if (value instanceof Collection || value instanceof Map) {
-      return !UNMODIFIABLE.matcher(type.getName()).find();
+      return !isUnmodifiable(type);
     } else if (!isOfUser(type)) {
       return type.getPackageName().equals("java.util.concurrent.atomic") && !type.getName().contains("Updater")
           || value instanceof StringBuilder || value instanceof StringBuffer || value instanceof BitSet;

@@ -27,6 +27,8 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
   static final String OF_FACTORY = "is not stored, so after a restore it has only what the factory gives it" + SETTLE;
   static final String OF_CONSTRUCTOR = "is not stored, so after a restore it has only what a constructor gives it"
       + SETTLE;
+  private static final String CHANGED_SETTING = "is marked @Value, so it is not stored, but a call has changed it; "
+      + "declare storing(NAME) if the property is only its first value, or without(NAME) if it may start afresh";
   /** Each call compares what such a field holds. */
   private static final int MOST_WATCHED = 2_000;
   private static final int PRIMITIVES_PER_PART = 32;
@@ -132,7 +134,7 @@ record UnstoredFields(FieldLayouts layouts, FactoryObjects made, NestedConstruct
         layouts.doubts.add(slot, holdsSetting(sample));
       }
     } else if (slot.isTransient && !slot.takesDependencies && !made.isBean(value)) {
-      layouts.doubts.add(slot, OF_FACTORY);
+      layouts.doubts.add(slot, slot.isSetting ? CHANGED_SETTING : OF_FACTORY);
     }
   }
 

@@ -12,7 +12,8 @@
  *   <li>{@code FactoryObjects} remembers what the factory has made. An object that is still in its field is restored
  *       in place, so it keeps its comparator, and whatever has captured it. {@code Dependencies} and functions are
  *       never stored: the state only says where the factory has put them. The same holds for
- *       {@code ContainerBeans}.
+ *       {@code ContainerBeans}, unless {@code BeanData} finds data in one. Of the other {@code SpringProxies}, the
+ *       target is stored.
  *   <li>An object that a call has made is restored without a constructor, unless the state lacks one of its fields.
  *       {@code NestedObjects} has those rules. {@code JdkAccess} keeps a record's checks and a map's eviction out.
  *   <li>Hash codes differ between JVMs, so each {@code Keyed} collection places its items when all is read. {@code

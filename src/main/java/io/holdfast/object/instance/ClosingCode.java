@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.fields.Dependencies;
 import io.holdfast.model.fields.FieldChoice.Declaration;
+import io.holdfast.model.plain.FrameworkProxy;
 import io.holdfast.object.instance.FieldUses.Use;
 import io.holdfast.object.instance.Recipes.Deployed;
 import io.holdfast.system.OwnThreads;
@@ -44,7 +45,8 @@ record ClosingCode(String refusal, boolean flushes, boolean foreseesChange) {
         : OwnThreads.HOST.run(context, () -> of(recipe, recipe.type()));
   }
 
-  static ClosingCode of(Recipe recipe, Class<?> type) {
+  static ClosingCode of(Recipe recipe, Class<?> given) {
+    Class<?> type = FrameworkProxy.writtenType(given);
     if (!AutoCloseable.class.isAssignableFrom(type)) {
       return NONE;
     }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.fields.CalledMethods;
+import io.holdfast.model.fields.SpringProxies;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.object.instance.InstanceState.Look;
 import io.holdfast.system.PerClass;
@@ -46,7 +47,8 @@ final class ForeignThreads {
   private final List<Object> locks = new ArrayList<>(1);
   private DictValue unsettled; // was read, but not under each lock; the state does not report it a second time
 
-  ForeignThreads(Object instance, ContextInternal context) {
+  ForeignThreads(Object made, ContextInternal context) {
+    Object instance = SpringProxies.targetOf(made);
     List<Object> values = valuesOf(instance);
     List<String> calls = CALLS.get(instance.getClass());
     areLikely = values.stream().anyMatch(ForeignThreads::isForeign)

@@ -2,6 +2,7 @@ package io.holdfast.object.instance;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.fields.SpringProxies;
 import io.holdfast.object.loop.InstanceHandlers;
 import io.holdfast.object.loop.InstanceHandlers.Pending;
 import org.jetbrains.annotations.ApiStatus;
@@ -21,7 +22,8 @@ public final class InstanceRules {
    *
    * @throws Failed with all that is wrong
    */
-  public static void require(Recipe recipe, Object instance) {
+  public static void require(Recipe recipe, Object made) {
+    Object instance = SpringProxies.targetOf(made);
     String timers = recipe.hasHooks() || recipe.isPerKey() ? null : ForeignThreads.refusalOfTimers(instance);
     String closing = ClosingCode.of(recipe, instance.getClass()).refusal();
     if (timers != null || closing != null) {

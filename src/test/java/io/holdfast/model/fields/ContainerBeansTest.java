@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /** Beans are dependencies, unless a state from before the container has their data. */
 class ContainerBeansTest {
   private static final FieldChoice AS_STATE = FieldChoice.NONE.with(Declaration.STORING, "held");
 
+  @ConfigurationProperties // so that its list needs no declaration
   static final class Ledger {
     final List<String> lines = new ArrayList<>();
     final Clock clock = Clock.tickSeconds(ZoneOffset.UTC);
@@ -170,6 +172,15 @@ class ContainerBeansTest {
 
     Run next = new Run(bean -> null, true, state);
     assertThat(next.bank.other).isSameAs(next.bean);
+  }
+
+  @Test
+  void suchABeanIsRefusedIfItHasData() {
+    Wrapper bean = new Wrapper(new Ledger());
+    Bank bank = new Bank();
+    DurableFields fields = new DurableFields(bank, FieldChoice.NONE.withBeans(Map.of("wrapper", bean)));
+    bank.other = bean;
+    assertThatThrownBy(fields::changed).hasMessageContainingAll("Wrapper.ledger", "without(\"other\")");
   }
 
   @Test
