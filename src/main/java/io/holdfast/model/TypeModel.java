@@ -170,8 +170,17 @@ public final class TypeModel {
   /** Reads any interface for a blocking proxy. Methods whose arguments or results cannot travel are left out. */
   public static TypeModel ofBlockingProxy(Class<?> declaration, ReferenceScope client, Predicate<Class<?>> isReference,
       Type... valueTypes) {
-    InterfaceReader reader = new InterfaceReader(nameOf(declaration), bound(declaration, Object.class, valueTypes),
-        client);
+    return ofBlocking(bound(declaration, Object.class, valueTypes), client, isReference);
+  }
+
+  /** The same for the public methods of a class. */
+  public static TypeModel ofSubclassProxy(Class<?> type, ReferenceScope client) {
+    return ofBlocking(TYPES.constructType(type), client, RemoteTypes::isRemote);
+  }
+
+  private static TypeModel ofBlocking(JavaType type, ReferenceScope client, Predicate<Class<?>> isReference) {
+    Class<?> declaration = type.getRawClass();
+    InterfaceReader reader = new InterfaceReader(nameOf(declaration), type, client);
     List<OperationModel> operations = new ArrayList<>();
     SortedMap<String, String> reasons = new TreeMap<>();
     for (Method method : declaration.getMethods()) {

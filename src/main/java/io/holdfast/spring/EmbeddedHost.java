@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
@@ -39,6 +41,8 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
   private final Vertx vertx;
   private final JsonObject config;
   private final ThreadingModel threading;
+  private final MemoryHostPlace place;
+  private final ConfigurableApplicationContext context;
   private final ConfigurableListableBeanFactory beans;
   private final Promise<Host> serving = Promise.promise();
   private final SharedObjects objects;
@@ -51,10 +55,14 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
   private volatile boolean isRunning;
   private volatile boolean hasStopped;
 
-  EmbeddedHost(Vertx vertx, JsonObject config, ThreadingModel threading, ConfigurableApplicationContext context) {
+  EmbeddedHost(Vertx vertx, HoldfastProperties properties, boolean isVertxProvided,
+      ConfigurableApplicationContext context) {
     this.vertx = vertx;
-    this.config = config;
-    this.threading = threading;
+    this.context = context;
+    config = properties.hostConfig(isVertxProvided);
+    threading = properties.get(HoldfastProperty.THREADING_MODEL);
+    place = new MemoryHostPlace(properties);
+    place.settings.forEach((setting, value) -> HoldfastProperties.put(config, setting.key(), value));
     beans = context.getBeanFactory();
     objects = SharedObjects.beforeHost(vertx, serving.future());
     RecipeDeployment.useBeans(vertx, new SingletonBeans(beans, System::nanoTime)::get);
@@ -82,6 +90,7 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
     }
     // If the context fails, no lifecycle stops. Spring then destroys this bean before those that the objects use.
     all.keySet().forEach(name -> beans.registerDependentBean(name, BEAN));
+    all.values().stream().flatMap(this::prototypesOf).forEach(name -> beans.registerDependentBean(name, BEAN));
     synchronized (this) {
       all.forEach((name, bean) -> {
         if (found.add(name)) {
@@ -92,6 +101,13 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
         deploy();
       }
     }
+  }
+
+  /** The factory of an object may ask for one of these, so the object uses what they inject. */
+  private Stream<String> prototypesOf(Deployable bean) {
+    return bean instanceof SharedVerticle object ? object.recipe().stream()
+        .flatMap(recipe -> Stream.of(beans.getBeanNamesForType(recipe.type(), true, false))).filter(beans::isPrototype)
+        : Stream.empty();
   }
 
   @Override
@@ -147,9 +163,20 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
 
   // ---------------------------------------------------------------- stop
 
-  /** The host goes first: it needs the objects' code and the client while it finishes their calls and hands over. */
   @Override
   public void stop() {
+    try {
+      if (isRunning && context.isClosed() && beans instanceof DefaultListableBeanFactory own) {
+        ClosingCallers.destroyIn(own);
+      }
+    } finally {
+      destroy();
+    }
+  }
+
+  /** The host goes first: it needs the objects' code and the client while it finishes their calls and hands over. */
+  @Override
+  public void destroy() {
     blockedStart.abort();
     synchronized (this) {
       if (hasStopped) {
@@ -166,12 +193,8 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
           : Future.succeededFuture()));
       StopStep.await(objects::close);
       RecipeDeployment.useBeans(vertx, isForKey -> Map.of());
+      place.close();
     }
-  }
-
-  @Override
-  public void destroy() {
-    stop();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.holdfast.spring;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.InvalidConfigurationException;
+import com.hazelcast.instance.BuildInfoProvider;
 import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.system.LogBackend;
@@ -23,8 +24,24 @@ final class HazelcastDiscovery {
   }
 
   static ClusterManager manager(HoldfastProperties properties, ResourceLoader resources) {
+    requireVersion(properties, BuildInfoProvider.getBuildInfo().getVersion());
     LogBackend.quieten("com.hazelcast"); // the host itself says who comes and goes
     return new HazelcastClusterManager(config(properties, resources));
+  }
+
+  /** Each release of Boot chooses a Hazelcast, and members of different minor versions refuse each other. */
+  static void requireVersion(HoldfastProperties properties, String found) {
+    String wanted = properties.get(HoldfastProperty.HAZELCAST_VERSION);
+    if (!minorOf(found).equals(minorOf(wanted))) {
+      throw new StartFailure("Spring Boot has chosen Hazelcast " + found + ", which cannot join replicas with " + wanted
+          + "; set hazelcast.version=" + wanted + " in the <properties> of your pom.xml, or in gradle.properties. If "
+          + "your running replicas have " + found + ", set holdfast.hazelcast-version=" + found + " instead. See "
+          + "docs/spring.md#a-cluster", null);
+    }
+  }
+
+  private static String minorOf(String version) {
+    return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
   }
 
   /** Never Vert.x's default, with which anybody in the network could join by multicast and call all objects. */

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Lazy;
 /**
  * Runs Holdfast in a Spring Boot application that sets {@code holdfast.enabled=true}. It provides a {@link Vertx}
  * unless there is one, a host, {@link SharedObjects} and a health indicator. It deploys the beans of the types {@code
- * SharedVerticle} and {@code Actors}.
+ * SharedVerticle} and {@code Actors}, and those that are {@link Durable}.
  */
 // The nested classes have no @Configuration, so that a component scan cannot find them without this condition.
 @AutoConfiguration
@@ -49,6 +49,11 @@ public final class HoldfastAutoConfiguration {
   }
 
   @Bean
+  static BeanFactoryPostProcessor holdfastDurableBeans() {
+    return new DurableBeans();
+  }
+
+  @Bean
   HoldfastProperties holdfastProperties(ConfigurableApplicationContext context) {
     return new HoldfastProperties(context.getEnvironment(), context.getClassLoader());
   }
@@ -58,8 +63,7 @@ public final class HoldfastAutoConfiguration {
   HostAccess holdfastHost(HoldfastProperties properties, Vertx vertx, ObjectProvider<ProvidedVertx> provided,
       ConfigurableApplicationContext context) {
     return properties.callsOnly() ? new OtherHosts(vertx, properties)
-        : new EmbeddedHost(vertx, properties.hostConfig(provided.getIfAvailable() != null),
-            properties.get(HoldfastProperty.THREADING_MODEL), context);
+        : new EmbeddedHost(vertx, properties, provided.getIfAvailable() != null, context);
   }
 
   @Bean(destroyMethod = "") // the access closes it, after the objects that may use it

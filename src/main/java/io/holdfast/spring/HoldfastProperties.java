@@ -15,10 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.unit.DataSize;
@@ -33,15 +37,52 @@ final class HoldfastProperties {
   /** @throws StartFailure with a line for each property that is unknown or wrong */
   HoldfastProperties(Environment environment, ClassLoader loader) {
     this.environment = environment;
-    binder = Binder.get(environment);
+    binder = new Binder(ConfigurationPropertySources.get(environment), this::resolve);
     List<String> problems = new ArrayList<>(UnknownProperties.in(environment));
     for (Setting setting : Setting.values()) {
-      try {
-        read(setting);
-      } catch (UsageException wrong) {
-        problems.add(wrong.getMessage());
-      }
+      attempt(HoldfastProperty.of(setting), () -> read(setting), problems);
     }
+    for (HoldfastProperty<?> own : HoldfastProperty.OWN) {
+      attempt(own, own == HoldfastProperty.THROWING ? () -> readExceptions(loader, problems) : () -> get(own),
+          problems);
+    }
+    if (!problems.isEmpty()) {
+      throw new StartFailure(String.join("\n", problems), null);
+    }
+  }
+
+  /** Spring's binder would keep a placeholder that it cannot resolve. */
+  private Object resolve(Object value) {
+    try {
+      return value instanceof String text ? environment.resolveRequiredPlaceholders(text) : value;
+    } catch (IllegalArgumentException unresolved) { // its message has the whole value
+      throw new UnsetPlaceholder(environment.resolvePlaceholders(value.toString()));
+    }
+  }
+
+  private static final class UnsetPlaceholder extends RuntimeException {
+    private static final Pattern NAME = Pattern.compile("\\$\\{[\\w.-]+}");
+
+    UnsetPlaceholder(String text) {
+      super(NAME.matcher(text).results().map(MatchResult::group).findFirst().orElse("a placeholder"));
+    }
+  }
+
+  private static void attempt(HoldfastProperty<?> property, Runnable reading, List<String> problems) {
+    try {
+      reading.run();
+    } catch (UsageException wrong) {
+      problems.add(wrong.getMessage());
+    } catch (BindException failure) {
+      if (!(NestedExceptionUtils.getRootCause(failure) instanceof UnsetPlaceholder unset)) {
+        throw failure;
+      }
+      problems.add(property.name() + ": " + (property == HoldfastProperty.CLIENT_KEY ? "a placeholder"
+          : unset.getMessage()) + " has no value; set that variable or property");
+    }
+  }
+
+  private void readExceptions(ClassLoader loader, List<String> problems) {
     for (String name : get(HoldfastProperty.THROWING)) {
       try {
         exceptions.add(ClassUtils.forName(name, loader).asSubclass(Exception.class));
@@ -49,9 +90,6 @@ final class HoldfastProperties {
         problems.add(UsageException.of(HoldfastProperty.THROWING.name(), name,
             "use the full name of an exception class of the application").getMessage());
       }
-    }
-    if (!problems.isEmpty()) {
-      throw new StartFailure(String.join("\n", problems), null);
     }
   }
 
@@ -64,14 +102,23 @@ final class HoldfastProperties {
           : bound instanceof DataSize size ? (Object) size.toBytes()
           : described.shape() == Shape.QUOTAS ? ((List<?>) bound).stream().map(HoldfastProperties::quota).toList()
           : described.shape() == Shape.LISTENER && bound.equals("false") ? HoldfastProperty.OFF // as YAML reads it
-          : bound;
+          : FileLocations.SETTINGS.contains(setting) ? path(property, (String) bound) : bound;
       described.check(value, property.name());
       given.put(setting, value);
     }
   }
 
+  private static String path(HoldfastProperty<?> property, String location) {
+    return location == null ? null : FileLocations.pathOf(property.name(), location, Path.of("").toAbsolutePath());
+  }
+
+  private String path(HoldfastProperty<String> property) {
+    return path(property, get(property));
+  }
+
   /** Items of the form {@code NAME=…} can also be the entries of a map. */
   private Object listOrMap(HoldfastProperty<?> property) {
+    ObjectNames.requireAsWritten(property.name(), environment);
     try {
       Object list = bound(property);
       if (list != null) {
@@ -158,7 +205,7 @@ final class HoldfastProperties {
     return config;
   }
 
-  private static void put(JsonObject object, String key, Object value) {
+  static void put(JsonObject object, String key, Object value) {
     String[] parts = key.split("\\.", 2);
     if (parts.length == 1) {
       object.put(key, value);
@@ -178,18 +225,18 @@ final class HoldfastProperties {
     try {
       BridgeAddress address = withKey(addresses);
       String user = get(HoldfastProperty.CLIENT_USER);
-      String trust = get(HoldfastProperty.CLIENT_TRUST);
+      String trust = path(HoldfastProperty.CLIENT_TRUST);
       address = user == null ? address : address.withUser(user);
       address = trust == null ? address : address.withTrust(trust);
       return Optional.of(withCertificate(address));
-    } catch (IllegalArgumentException | UncheckedIOException wrong) {
+    } catch (IllegalArgumentException | UncheckedIOException | UsageException wrong) {
       throw new StartFailure("holdfast.client: " + wrong.getMessage(), null);
     }
   }
 
   private BridgeAddress withKey(String addresses) {
     String key = get(HoldfastProperty.CLIENT_KEY);
-    String file = get(HoldfastProperty.CLIENT_KEY_FILE);
+    String file = path(HoldfastProperty.CLIENT_KEY_FILE);
     if (key == null && file == null) {
       key = environment.getProperty("HOLDFAST_AUTHKEY");
     }
@@ -200,8 +247,8 @@ final class HoldfastProperties {
   }
 
   private BridgeAddress withCertificate(BridgeAddress address) {
-    String certificate = get(HoldfastProperty.CLIENT_CERTIFICATE);
-    String key = get(HoldfastProperty.CLIENT_CERTIFICATE_KEY);
+    String certificate = path(HoldfastProperty.CLIENT_CERTIFICATE);
+    String key = path(HoldfastProperty.CLIENT_CERTIFICATE_KEY);
     if ((certificate == null) != (key == null)) {
       throw new IllegalArgumentException("a certificate needs its key; set both certificate and certificate-key");
     }

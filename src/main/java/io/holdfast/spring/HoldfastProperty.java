@@ -37,6 +37,8 @@ record HoldfastProperty<T>(String name, Bindable<T> type, Object absent, String 
   static final HoldfastProperty<ThreadingModel> THREADING_MODEL = own("threading-model",
       Bindable.of(ThreadingModel.class), ThreadingModel.WORKER,
       "Where the methods of SharedVerticle beans run. With event-loop, they are faster, but must not block.");
+  static final HoldfastProperty<String> HAZELCAST_VERSION = own("hazelcast-version", TEXT, "5.6.0",
+      "The Hazelcast that the cluster runs. A replica with another minor version cannot join, and does not start.");
   static final HoldfastProperty<List<String>> CLIENT_ADDRESSES = own("client.addresses", TEXTS, List.of(),
       "The bridges of other hosts, each as HOST:PORT. With them, the application only calls.");
   static final HoldfastProperty<String> CLIENT_KEY = own("client.key", TEXT, null,
@@ -54,10 +56,11 @@ record HoldfastProperty<T>(String name, Bindable<T> type, Object absent, String 
   static final HoldfastProperty<Duration> CLIENT_WAIT = own("client.wait", Bindable.of(Duration.class),
       Duration.ofSeconds(30), "How long the start waits for a host that does not listen yet.");
 
-  static final List<HoldfastProperty<?>> ALL = Stream.<HoldfastProperty<?>>concat(Stream.of(ENABLED, CALLS_ONLY,
-      THROWING, THREADING_MODEL, CLIENT_ADDRESSES, CLIENT_KEY, CLIENT_KEY_FILE, CLIENT_USER, CLIENT_TRUST,
-      CLIENT_CERTIFICATE, CLIENT_CERTIFICATE_KEY, CLIENT_WAIT), Stream.of(Setting.values()).map(HoldfastProperty::of))
-      .toList();
+  static final List<HoldfastProperty<?>> OWN = List.of(ENABLED, CALLS_ONLY, THROWING, THREADING_MODEL,
+      HAZELCAST_VERSION, CLIENT_ADDRESSES, CLIENT_KEY, CLIENT_KEY_FILE, CLIENT_USER, CLIENT_TRUST, CLIENT_CERTIFICATE,
+      CLIENT_CERTIFICATE_KEY, CLIENT_WAIT);
+  static final List<HoldfastProperty<?>> ALL = Stream.<HoldfastProperty<?>>concat(OWN.stream(),
+      Stream.of(Setting.values()).map(HoldfastProperty::of)).toList();
 
   private static <T> HoldfastProperty<T> own(String name, Bindable<T> type, T absent, String meaning) {
     return new HoldfastProperty<>(PREFIX + "." + name, type, absent, meaning);

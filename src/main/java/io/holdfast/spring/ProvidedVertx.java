@@ -10,7 +10,7 @@ import org.springframework.util.ClassUtils;
 
 /** The Vert.x of an application that has none. It is clustered if the properties need that. */
 final class ProvidedVertx implements DisposableBean {
-  private static final String HAZELCAST = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
+  static final String HAZELCAST = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
 
   private final Vertx vertx;
 
@@ -23,6 +23,9 @@ final class ProvidedVertx implements DisposableBean {
     }
     if (properties.valueOf(Setting.CLUSTER_EVENT_BUS_PORT) instanceof Long port) {
       options.getEventBusOptions().setPort(port.intValue());
+    }
+    if (properties.callsOnly()) { // it serves nobody, so the JVM may end when the application's own threads have
+      options.setUseDaemonThread(true);
     }
     if (given == null && !properties.needsClusteredVertx()) {
       vertx = Vertx.vertx(options);

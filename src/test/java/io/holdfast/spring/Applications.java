@@ -35,6 +35,7 @@ final class Applications implements AutoCloseable {
     context.setAllowCircularReferences(false);
     context.setAllowBeanDefinitionOverriding(false);
     context.setEnvironment(environment(properties));
+    new DurableBeans.RequireHoldfast().initialize(context);
     beans.accept(context);
     context.register(HoldfastAutoConfiguration.class);
     started.push(context);

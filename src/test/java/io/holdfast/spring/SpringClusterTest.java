@@ -23,8 +23,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Three replicas and a caller, each a context with a clustered Vert.x of its own. They listen as the example does. */
 @StartsCluster
@@ -70,6 +73,7 @@ class SpringClusterTest {
     final List<Long> heard = new CopyOnWriteArrayList<>();
     final BellView bell;
     volatile boolean hasRunBell;
+    volatile boolean hasTicked;
 
     Ear(SharedObjects objects) {
       Consumer<Long> listener = heard::add;
@@ -85,11 +89,29 @@ class SpringClusterTest {
     }
   }
 
+  @Durable(without = "local")
+  @EnableScheduling
+  public static class Clockwork {
+    @Autowired
+    private Ear local;
+    private long ticks;
+
+    @Scheduled(fixedDelay = 20)
+    void tick() {
+      local.hasTicked = true;
+      ticks++;
+    }
+
+    public long ticks() {
+      return ticks;
+    }
+  }
+
   private CompletableFuture<ConfigurableApplicationContext> start(Applications applications, String name, String role) {
     Vertx vertx = cluster.join(name);
     return CompletableFuture.supplyAsync(() -> applications.start(beans -> {
       beans.getBeanFactory().registerSingleton("own", vertx);
-      beans.register(Ear.class);
+      beans.register(Ear.class, Clockwork.class);
     }, "holdfast.enabled=true", "holdfast.data=" + directory.resolve(name), role), task -> new Thread(task).start());
   }
 
@@ -109,9 +131,15 @@ class SpringClusterTest {
       ringAndHear(caller, 1, contexts);
       ConfigurableApplicationContext leader = contexts.stream().filter(each -> each.getBean(Ear.class).hasRunBell)
           .findAny().orElseThrow();
+      Clockwork clockwork = caller.getBean(Clockwork.class);
+      until("the schedule runs", () -> clockwork.ticks() > 5);
+      long ticks = clockwork.ticks();
+      assertThat(contexts).filteredOn(each -> each.getBean(Ear.class).hasTicked).containsExactly(leader);
       leader.close();
       contexts.remove(leader);
       ringAndHear(caller, 2, contexts);
+      assertThat(clockwork.ticks()).isGreaterThanOrEqualTo(ticks);
+      until("it runs at the next leader", () -> contexts.stream().anyMatch(each -> each.getBean(Ear.class).hasTicked));
 
       until("all are ready", () -> contexts.stream()
           .allMatch(each -> each.getBean(HostAccess.class).notReady().isEmpty()));

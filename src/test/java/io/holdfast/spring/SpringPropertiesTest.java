@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.instance.BuildInfoProvider;
 import io.holdfast.kit.GeneratedFile;
+import io.holdfast.kit.Skips;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.SettingDescription;
 import io.holdfast.server.settings.Settings;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,6 +124,44 @@ class SpringPropertiesTest {
         "HOLDFAST_HTTP_SERVICE_HOST", "x", "HOLDFAST_HTTP_SERVICE_PORT_WEB", "1")));
     assertThatThrownBy(() -> properties(variables(Map.of("HOLDFAST_CLUSTER_EXPCT", "3"))))
         .hasMessageContaining("unknown property holdfast.cluster.expct;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"declare.shop/jobs=queue, other=1, '[shop/jobs]'", "deploy.büro=a.B, other=1, '[büro]'",
+      "declare.my_jobs=queue, declare.myjobs=counter, '[myjobs]'"})
+  void aNameThatSpringWouldChangeFailsTheStart(String one, String other, String advice) {
+    assertThatThrownBy(() -> properties(environment("holdfast." + one, "holdfast." + other)))
+        .hasMessageContaining("write the name in brackets, as \"" + advice + "\"");
+  }
+
+  @Test
+  void filesAreLocationsAndNoValueKeepsAPlaceholder() {
+    assertThat(properties(environment("holdfast.tls.key=file:./key.pem")).valueOf(Setting.TLS_KEY))
+        .isEqualTo("key.pem");
+    assertThatThrownBy(() -> properties(environment("holdfast.data=classpath:data", "holdfast.cluster.join=${PEER}:1",
+        "holdfast.declare.jobs=${KIND}", "holdfast.client.key=se${sa}me")))
+        .hasMessageContainingAll("holdfast.data: ", "holdfast.cluster.join: ", "PEER", "KIND", "holdfast.client.key: ")
+        .hasMessageNotContaining("{sa}");
+  }
+
+  @Test
+  void aDirectoryThatIsNamedLikeTheLocationIsNotLeftBehind(@TempDir Path directory) throws IOException {
+    Skips.assumeMachine(File.separatorChar == '/', "Windows has no such names");
+    Files.createDirectories(directory.resolve("file:./volume"));
+    assertThatThrownBy(() -> FileLocations.pathOf("holdfast.data", "file:./volume", directory))
+        .hasMessageContaining("may have your data");
+  }
+
+  @Test
+  void anotherHazelcastFailsTheStartUnlessTheClusterIsDeclaredToRunIt() {
+    HazelcastDiscovery.requireVersion(properties(environment()), BuildInfoProvider.getBuildInfo().getVersion());
+    assertThatThrownBy(() -> HazelcastDiscovery.requireVersion(properties(environment()), "5.5.0"))
+        .hasMessageContainingAll("hazelcast.version=5.6.0", "holdfast.hazelcast-version=5.5.0");
+
+    HoldfastProperties declared = properties(environment("holdfast.hazelcast-version=5.5.0"));
+    HazelcastDiscovery.requireVersion(declared, "5.5.2");
+    assertThatThrownBy(() -> HazelcastDiscovery.requireVersion(declared, "5.7.0"))
+        .hasMessageContaining("hazelcast.version=5.5.0");
   }
 
   @Test

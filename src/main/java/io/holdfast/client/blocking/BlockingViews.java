@@ -2,11 +2,13 @@ package io.holdfast.client.blocking;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.client.BlockingClient;
+import io.holdfast.client.exceptions.NamedExceptions;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.value.RefValue;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +118,19 @@ public final class BlockingViews {
   public Object received(RefValue object, JavaType type, Type... valueTypes) {
     TypeModel model = model(type.getRawClass(), true, valueTypes);
     return proxy(model, object.name(), client.operationsOf(model, object, type), true);
+  }
+
+  /**
+   * As {@link #existing}, for a framework that generates a subclass of the object's own class.
+   *
+   * @param thrown the exceptions that keep their class
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public InvocationHandler callsOf(Class<?> type, String name, NamedExceptions thrown) {
+    TypeModel model = TypeModel.ofSubclassProxy(type, client.received());
+    return new InterfaceView(model, name, client.operationsOf(model, name), false,
+        new OwnExceptions(type, true, thrown));
   }
 
   private Object proxy(TypeModel model, String name, BlockingClient.Operations operations, boolean isRemote) {

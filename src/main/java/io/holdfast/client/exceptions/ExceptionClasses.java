@@ -22,7 +22,11 @@ public final class ExceptionClasses {
 
   /** Searches where the program has found this class. */
   public ExceptionClasses(Class<?> known) {
-    loader = RemoteTypes.isOfJdk(known) ? Thread.currentThread().getContextClassLoader() : known.getClassLoader();
+    this(RemoteTypes.isOfJdk(known) ? Thread.currentThread().getContextClassLoader() : known.getClassLoader());
+  }
+
+  ExceptionClasses(ClassLoader loader) {
+    this.loader = loader;
   }
 
   /** The class of the exception and its superclasses, the nearest first. */

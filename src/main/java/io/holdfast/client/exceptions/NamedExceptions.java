@@ -41,6 +41,12 @@ public final class NamedExceptions {
     loaded.clear();
   }
 
+  /** Names a class of the JDK, whose subclasses this loader has. */
+  public void add(Class<? extends Exception> type, ClassLoader loader) {
+    named.put(type, new ExceptionClasses(loader));
+    loaded.clear();
+  }
+
   public boolean isEmpty() {
     return named.isEmpty();
   }
