@@ -136,7 +136,7 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     return pool;
   }
 
-  /** The heap for the {@link PageCache}s of all partitions. */
+  /** The heap for the page caches of all partitions. */
   int cacheMegabytes() {
     return (int) Math.max(LEAST_CACHE_MEGABYTES, Math.min(MOST_CACHE_MEGABYTES, heapBytes / 24 >> 20));
   }

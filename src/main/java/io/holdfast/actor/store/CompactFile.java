@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import org.h2.mvstore.FileStore;
 import org.h2.mvstore.FreeSpaceBitSet;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
+import org.h2.mvstore.SecondUseFileStore;
 import org.h2.mvstore.SingleFileStore;
 
 /**
@@ -33,7 +33,7 @@ import org.h2.mvstore.SingleFileStore;
  * a gap only when the pin is released. So a pin costs at most the size of its version, however long it lasts. The
  * store's own way to keep a version would also keep all later chunks.
  */
-class CompactFile extends SingleFileStore {
+class CompactFile extends SecondUseFileStore {
   /** About the size of a chunk, and of one step of compaction. Chunks of one size fit into each other's gaps. */
   static final int SLICE_BYTES = 1 << 20;
   private static final int BLOCK_BYTES = BlockSums.BLOCK_BYTES;
@@ -72,22 +72,10 @@ class CompactFile extends SingleFileStore {
   private long beganAt; // the version; what compaction has written since would gain nothing by another copy
 
   CompactFile(Path file, BlockSums sums, int cacheMegabytes) {
-    super(new HashMap<>(Map.of("cacheSize", cacheMegabytes, "cacheConcurrency", PageCache.SEGMENTS)));
+    super(cacheMegabytes);
     this.sums = sums;
-    useCache(new PageCache(cacheMegabytes));
     open(file.toAbsolutePath().toString(), false, (char[]) null);
     unlock();
-  }
-
-  /** The store has no public way to choose the pages that it caches. */
-  private void useCache(PageCache pages) {
-    try {
-      Field cache = FileStore.class.getDeclaredField("cache");
-      cache.setAccessible(true);
-      cache.set(this, pages);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of MVStore has another cache; use the one that Holdfast brings", e);
-    }
   }
 
   /**
