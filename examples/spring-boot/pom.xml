@@ -13,6 +13,7 @@
 
   <properties>
     <java.version>25</java.version>
+    <hazelcast.version>5.6.0</hazelcast.version> <!-- so that replicas with another Boot can join -->
   </properties>
 
   <dependencies>

@@ -13,9 +13,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public class ShopApplication {
   private final SharedObjects objects;
+  private final OrderService orders;
 
-  ShopApplication(SharedObjects objects) {
+  ShopApplication(SharedObjects objects, OrderService orders) {
     this.objects = objects;
+    this.orders = orders;
+  }
+
+  @PostMapping("/orders/{sku}")
+  Order order(@PathVariable String sku) {
+    return orders.place(sku);
   }
 
   @PostMapping("/carts/{customer}/{sku}")

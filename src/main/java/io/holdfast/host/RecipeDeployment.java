@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -41,6 +42,11 @@ public final class RecipeDeployment {
   /** See {@link Recipes#confirm}. */
   public static Future<Void> confirm(Vertx vertx) {
     return VertxHost.of(vertx).recipes().confirm();
+  }
+
+  /** The class that the factory of such an object makes; empty if it has no factory. */
+  public static Optional<Class<?>> classOf(SharedVerticle object) {
+    return object.recipe().map(Recipe::type);
   }
 
   static Future<Void> deploy(Recipe given, CallRules rules, ContextInternal context) {

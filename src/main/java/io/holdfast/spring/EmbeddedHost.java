@@ -105,8 +105,8 @@ final class EmbeddedHost implements HostAccess, SmartLifecycle {
 
   /** The factory of an object may ask for one of these, so the object uses what they inject. */
   private Stream<String> prototypesOf(Deployable bean) {
-    return bean instanceof SharedVerticle object ? object.recipe().stream()
-        .flatMap(recipe -> Stream.of(beans.getBeanNamesForType(recipe.type(), true, false))).filter(beans::isPrototype)
+    return bean instanceof SharedVerticle object ? RecipeDeployment.classOf(object).stream()
+        .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false))).filter(beans::isPrototype)
         : Stream.empty();
   }
 

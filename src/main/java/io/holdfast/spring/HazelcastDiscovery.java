@@ -29,6 +29,11 @@ final class HazelcastDiscovery {
     return new HazelcastClusterManager(config(properties, resources));
   }
 
+  /** What the names of its threads begin with, once it has joined. */
+  static String threadNamesOf(ClusterManager manager) {
+    return "hz." + ((HazelcastClusterManager) manager).getHazelcastInstance().getName() + ".";
+  }
+
   /** Each release of Boot chooses a Hazelcast, and members of different minor versions refuse each other. */
   static void requireVersion(HoldfastProperties properties, String found) {
     String wanted = properties.get(HoldfastProperty.HAZELCAST_VERSION);

@@ -4,8 +4,9 @@ import io.holdfast.server.settings.Setting;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
+import java.util.Optional;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.core.io.ResourceLoader;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** The Vert.x of an application that has none. It is clustered if the properties need that. */
@@ -13,10 +14,11 @@ final class ProvidedVertx implements DisposableBean {
   static final String HAZELCAST = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
 
   private final Vertx vertx;
+  private Thread exit; // null unless it has started Hazelcast only to call
 
   /** @param given null unless the application has a cluster manager */
   ProvidedVertx(HoldfastProperties properties, VertxOptions ofApplication, ClusterManager given,
-      ResourceLoader resources) {
+      ConfigurableApplicationContext context) {
     VertxOptions options = new VertxOptions(ofApplication);
     if (properties.valueOf(Setting.EVENT_LOOPS) instanceof Long loops && loops > 0) {
       options.setEventLoopPoolSize(loops.intValue());
@@ -34,9 +36,12 @@ final class ProvidedVertx implements DisposableBean {
       throw new StartFailure("a clustered Vert.x needs io.vertx:vertx-hazelcast; depend on io.holdfast:holdfast-host, "
           + "which brings it, or define a ClusterManager bean", null);
     }
-    ClusterManager manager = given != null ? given : HazelcastDiscovery.manager(properties, resources);
+    ClusterManager manager = given != null ? given : HazelcastDiscovery.manager(properties, context);
     vertx = StartFailure.await(Vertx.builder().with(options).withClusterManager(manager).buildClustered(),
         "Vert.x cannot join its cluster");
+    if (given == null && properties.callsOnly()) {
+      exit = CallerExit.watch(HazelcastDiscovery.threadNamesOf(manager), context::close);
+    }
   }
 
   Vertx vertx() {
@@ -45,6 +50,7 @@ final class ProvidedVertx implements DisposableBean {
 
   @Override
   public void destroy() {
+    Optional.ofNullable(exit).ifPresent(Thread::interrupt);
     StopStep.await(vertx::close);
   }
 }

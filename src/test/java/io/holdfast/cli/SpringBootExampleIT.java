@@ -60,6 +60,8 @@ class SpringBootExampleIT {
       assertThat(shop.request("POST", "/till/cake").body()).isEqualTo("420");
       assertThat(shop.request("POST", "/till/soup").statusCode()).isEqualTo(404);
       assertThat(shop.request("POST", "/carts/ann/soup").statusCode()).isEqualTo(404);
+      assertThat(shop.request("POST", "/orders/tea").body()).contains("\"number\":1");
+      assertThat(shop.request("POST", "/orders/soup").statusCode()).isEqualTo(404);
       assertThat(new JsonObject(shop.request("GET", "/actuator/health/readiness").body()).getJsonObject("components")
           .getJsonObject("holdfast").getString("status")).isEqualTo("UP");
       Ended second = start(directory, JAR).run().ended();
@@ -77,6 +79,7 @@ class SpringBootExampleIT {
         .started()) {
       assertThat(shop.request("POST", "/carts/ann/tea").body()).isEqualTo("700");
       assertThat(shop.request("POST", "/till/cake").body()).as("with the new bean").isEqualTo("920");
+      assertThat(shop.request("POST", "/orders/cake").body()).contains("\"number\":2", "\"cents\":500");
     }
   }
 
@@ -109,6 +112,8 @@ class SpringBootExampleIT {
       replicas.get(lost).run().kill().ended();
       heard.remove(lost);
       sellAndHear(replicas.get((lost + 1) % 3), cents += 350, heard);
+      assertThat(replicas.get((lost + 1) % 3).request("POST", "/orders/tea").body())
+          .contains("\"number\":" + (lost + 1));
       assertThat(replicas.get((lost + 2) % 3).request("POST", "/till/soup").statusCode()).isEqualTo(404);
       if (lost < 2) {
         replicas.set(lost, replica(lost).started());
@@ -150,6 +155,7 @@ class SpringBootExampleIT {
         + "--spring.devtools.livereload.enabled=false").started()) {
       assertThat(shop.request("POST", "/till/tea").body()).isEqualTo("350");
       assertThat(shop.request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+      assertThat(shop.request("POST", "/orders/tea").body()).contains("\"number\":1");
       Files.writeString(directory.resolve("target/classes/application.yaml"), "shop.cents.soup: 7\n",
           StandardOpenOption.APPEND);
       shop.run().awaitLine("Restarting due to");
@@ -158,6 +164,7 @@ class SpringBootExampleIT {
       List<String> takings = shop.follow("/takings");
       assertThat(shop.request("POST", "/till/soup").body()).isEqualTo("357");
       assertThat(shop.request("POST", "/carts/ann/soup").body()).isEqualTo("357");
+      assertThat(shop.request("POST", "/orders/soup").body()).contains("\"number\":2");
       assertThat(shop.request("POST", "/till/pie").statusCode()).isEqualTo(404);
       until("the new listener hears it", () -> takings.contains("data:357"));
     }

@@ -258,6 +258,39 @@ class DurableBeanTest {
     assertThatThrownBy(() -> applications.startHost(data, bean, OrderStore.class)).hasStackTraceContaining(advice);
   }
 
+  @Durable(state = OrderStore.class)
+  public static class Rival {
+    @Autowired
+    OrderStore store;
+  }
+
+  @Test
+  void twoBeansCannotHaveTheSameState() {
+    assertThatThrownBy(() -> applications.startHost(data, OrderService.class, Rival.class, OrderStore.class))
+        .hasMessageContaining("is also that of");
+  }
+
+  static class Configured {
+    @Bean
+    OrderStore store() {
+      return new OrderStore();
+    }
+
+    @Bean
+    OrderService orders(OrderStore store) {
+      return new OrderService(store, "");
+    }
+  }
+
+  @Test
+  void theBeansMayComeFromMethods() {
+    for (long id = 2; id <= 3; id++) {
+      try (AnnotationConfigApplicationContext context = applications.startHost(data, Configured.class)) {
+        assertThat(context.getBean(OrderService.class).place("tea").id()).isEqualTo(id);
+      }
+    }
+  }
+
   @EnableScheduling
   static class Schedules {
   }

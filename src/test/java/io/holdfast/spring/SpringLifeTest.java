@@ -30,7 +30,7 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -181,7 +181,8 @@ class SpringLifeTest {
   void anApplicationThatOnlyCallsHasNoThreadThatKeepsItAlive() {
     HoldfastProperties properties = new HoldfastProperties(Applications.environment(
         "holdfast.client.addresses=127.0.0.1:1"), getClass().getClassLoader());
-    ProvidedVertx provided = new ProvidedVertx(properties, new VertxOptions(), null, new DefaultResourceLoader());
+    ProvidedVertx provided = new ProvidedVertx(properties, new VertxOptions(), null,
+        new GenericApplicationContext());
     try {
       assertThat(await(provided.vertx().executeBlocking(Thread::currentThread)).isDaemon()).isTrue();
       assertThat(await(Future.<Thread>future(thread -> provided.vertx().runOnContext(

@@ -207,8 +207,9 @@ class SpringPropertiesTest {
     String guide = Files.readString(Path.of("docs/spring.md"));
     List<String> configuration = Files.readAllLines(EXAMPLE.resolve("HoldfastConfiguration.java"));
     assertThat(configuration).hasSizeLessThanOrEqualTo(15);
-    String example = String.join("", configuration) + Files.readString(EXAMPLE.resolve("ShopApplication.java"));
-    assertThat(blocks("java", guide)).hasSize(2).allSatisfy(code ->
+    String example = String.join("", configuration) + Files.readString(EXAMPLE.resolve("ShopApplication.java"))
+        + Files.readString(EXAMPLE.resolve("OrderService.java"));
+    assertThat(blocks("java", guide)).hasSize(3).allSatisfy(code ->
         assertThat(example).containsIgnoringWhitespaces(code));
 
     assertThat(blocks("yaml", guide)).hasSize(2).allSatisfy(yaml -> {

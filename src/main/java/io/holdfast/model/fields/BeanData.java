@@ -2,7 +2,6 @@ package io.holdfast.model.fields;
 
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.binding.ClassFields;
-import io.holdfast.model.fields.ObjectLayout.Slot;
 import io.holdfast.model.plain.FrameworkProxy;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -40,31 +39,35 @@ final class BeanData {
   }
 
   private final FieldLayouts layouts;
-  private final Map<Object, Optional<String>> known = new IdentityHashMap<>(2);
+  private final ContainerBeans beans;
 
-  BeanData(FieldLayouts layouts) {
+  private BeanData(FieldLayouts layouts, ContainerBeans beans) {
     this.layouts = layouts;
+    this.beans = beans;
   }
 
-  /** Adds a doubt if the object is a bean with data, which the field neither stores nor declares as a dependency. */
-  void check(Slot slot, Object bean, ContainerBeans beans) {
-    if (known.size() > MOST_PARTS) { // keys may each have a proxy of their own
-      known.clear();
+  /** Adds a doubt for each bean with data that has been met since the last check. */
+  static void check(FactoryObjects made, FieldLayouts layouts) {
+    if (layouts.dataOfBeans.size() > MOST_PARTS) { // keys may each have a proxy of their own
+      layouts.dataOfBeans.clear();
     }
-    known.computeIfAbsent(bean, first -> find(bean, beans)).ifPresent(place -> layouts.doubts.add(slot, "holds a bean "
-        + "that keeps data in memory, in " + place + ", which a restart or takeover would lose; declare storing(NAME) "
-        + "to store that bean, or without(NAME) if it is a dependency. With @Durable, name the bean in state, or the "
-        + "field in without"));
+    for (FactoryObjects.UsedBean used : made.usedBeans) {
+      layouts.dataOfBeans.computeIfAbsent(used.bean(), new BeanData(layouts, made.beans)::find).ifPresent(place ->
+          layouts.doubts.add(used.holder(), "holds a bean that keeps data in memory, in " + place + ", which a restart "
+              + "or takeover would lose; declare storing(NAME) to store that bean, or without(NAME) if it is a "
+              + "dependency. With @Durable, name the bean in state, or the field in without"));
+    }
+    made.usedBeans.clear();
   }
 
-  private Optional<String> find(Object bean, ContainerBeans beans) {
+  private Optional<String> find(Object bean) {
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Deque<BeanPart> open = new ArrayDeque<>(List.of(new BeanPart(bean, "a " + bean.getClass().getSimpleName())));
     while (!open.isEmpty() && seen.size() < MOST_PARTS) {
       BeanPart next = open.poll();
       Object object = SpringProxies.targetOf(next.object);
       String place = ObjectParts.isValue(object) || !seen.add(object) ? null
-          : placeIn(new BeanPart(object, next.place), beans, open::add);
+          : placeIn(new BeanPart(object, next.place), open::add);
       if (place != null) {
         return Optional.of(place);
       }
@@ -73,7 +76,7 @@ final class BeanData {
   }
 
   /** Returns null unless the part itself has data. */
-  private String placeIn(BeanPart part, ContainerBeans beans, Consumer<BeanPart> further) {
+  private String placeIn(BeanPart part, Consumer<BeanPart> further) {
     Object object = part.object;
     Class<?> type = object.getClass();
     if (SpringProxies.include(object)) { // a lazy one, which will look its target up
@@ -83,7 +86,7 @@ final class BeanData {
     } else if (ObjectParts.isDependency(object) || object instanceof Random || OperationModel.isOfHoldfast(type)) {
       return null;
     } else if (!type.isArray() && !ObjectParts.isFunction(object) && layouts.parts.isOwn().test(type)) {
-      return isMarked(FrameworkProxy.writtenType(type), SETTINGS) ? null : placeInFields(part, beans, further);
+      return isMarked(FrameworkProxy.writtenType(type), SETTINGS) ? null : placeInFields(part, further);
     }
     try {
       if (!beans.fill(object) && isStore(object)) {
@@ -103,7 +106,7 @@ final class BeanData {
             && !StaticFields.isUnmodifiable(object.getClass());
   }
 
-  private String placeInFields(BeanPart part, ContainerBeans beans, Consumer<BeanPart> further) {
+  private String placeInFields(BeanPart part, Consumer<BeanPart> further) {
     Class<?> type = FrameworkProxy.writtenType(part.object.getClass());
     for (Field field : ObjectParts.fieldsOf(type)) {
       Object value = ClassFields.read(field, part.object);
@@ -123,12 +126,6 @@ final class BeanData {
     new StaticFields(layouts.root, layouts.choice, Set.of()).check(type, ofStatics);
     return part.object instanceof Collection || part.object instanceof Map ? "a " + type.getSimpleName()
         : ofStatics.isEmpty() ? null : "a static field that " + type.getSimpleName() + " uses";
-  }
-
-  /** Whether Spring fills the field with a property. */
-  static boolean isSetting(Field field) {
-    return Stream.of(field.getDeclaredAnnotations()).map(Annotation::annotationType)
-        .anyMatch(each -> each.getName().equals("org.springframework.beans.factory.annotation.Value"));
   }
 
   private static boolean isMarked(AnnotatedElement element, Set<String> names) {

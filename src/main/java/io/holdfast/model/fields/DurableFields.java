@@ -173,6 +173,7 @@ public final class DurableFields {
       }
       doubts.add(unfit);
     }
+    BeanData.check(made, layouts);
     doubts.refuse();
     if (last != null && Arrays.equals(last, 0, last.length, bytes.all, 0, bytes.length)) {
       return null;

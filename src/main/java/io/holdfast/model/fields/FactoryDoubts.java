@@ -20,8 +20,8 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
             : "storing(NAME) if its data is the object's state"));
       }
     });
-    made.checkBeans();
     find(made.root);
+    BeanData.check(made, layouts);
   }
 
   private boolean hasData(Object object) {
@@ -67,7 +67,7 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
     }
     layouts.parts.walk(List.of(function), MOST_CAPTURED, part -> {
       if (slot.isStored && made.isBean(part) && !made.isInState(part)) {
-        made.checkBean(slot, part);
+        made.usedBeans.add(new FactoryObjects.UsedBean(slot, part));
       }
       if (ObjectParts.isValue(part) || made.isFilled(part) || made.isDependency(part) || ObjectParts.isDependency(part)
           || part != function && made.pathOf(part) != null && !ObjectParts.isFunction(part)) {

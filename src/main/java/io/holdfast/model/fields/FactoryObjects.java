@@ -80,16 +80,20 @@ final class FactoryObjects {
   private record AddressList(String path, UnstoredFields.Start start) {
   }
 
+  /** A bean that is not stored, with an undeclared field that leads to it. */
+  record UsedBean(Slot holder, Object bean) {
+  }
+
   final Home root;
   boolean hasBeans;
   /** The undeclared fields that lead to an object which the factory has not made for this instance alone. */
   final Map<Slot, Object> handed = new LinkedHashMap<>(2);
-  /** The beans that it does not store, each with an undeclared field that leads to it. */
-  private final List<Visit> usedBeans = new ArrayList<>(0);
+  /** Those that have not been checked for data yet. */
+  final List<UsedBean> usedBeans = new ArrayList<>(0);
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private final FieldLayouts layouts;
-  private final ContainerBeans beans;
+  final ContainerBeans beans;
   private final Map<Object, String> paths = new IdentityHashMap<>(2); // of what is never stored
   private final Map<String, Object> byPath = new HashMap<>();
   private final Map<Object, AddressList> addressLists = new IdentityHashMap<>(2);
@@ -112,7 +116,7 @@ final class FactoryObjects {
           || beans.include(next.object) && !isStoredBean(next)) {
         give(next);
         if (next.holder != null && (beans.include(next.object) || SpringProxies.include(next.object))) {
-          usedBeans.add(next);
+          usedBeans.add(new UsedBean(next.holder, next.object));
         }
       } else if (layout != null && !(layout instanceof Scalar) && seen.add(next.object)) {
         look(noteIfHanded(next), layout, visit -> (visit.parent == null ? inItems : inFields).add(visit),
@@ -156,20 +160,11 @@ final class FactoryObjects {
     home.children.values().forEach(this::noteData);
   }
 
-  /** Adds a doubt for each undeclared field that leads to a bean with data. */
-  void checkBeans() {
-    usedBeans.forEach(bean -> checkBean(bean.holder, bean.object));
-  }
-
-  /** The same for a bean that a call has looked up, and has put into the state. */
-  void checkIfLookedUp(Slot holder, Object object) {
+  /** Notes it if it is a bean that a call has looked up, and has put into the state. */
+  void noteIfLookedUp(Slot holder, Object object) {
     if (!paths.containsKey(object) && !seen.contains(object) && beans.include(object)) {
-      checkBean(holder, object);
+      usedBeans.add(new UsedBean(holder, object));
     }
-  }
-
-  void checkBean(Slot holder, Object bean) {
-    layouts.beanData.check(holder, bean, beans);
   }
 
   /** Whether the factory has made it, and it is stored. */

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The layouts of the classes that one instance holds, or that many do. One thread uses it at a time. */
@@ -30,7 +31,8 @@ final class FieldLayouts {
   /** Those of the state that is being written or read. */
   FieldDoubts doubts;
   final CommonObjects common = new CommonObjects(this);
-  final BeanData beanData = new BeanData(this);
+  /** By beans: where each keeps data in memory. */
+  final Map<Object, Optional<String>> dataOfBeans = new IdentityHashMap<>(2);
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
   final Class<?> root;

@@ -237,7 +237,7 @@ final class FieldWriter {
       if (constant != null && object.getClass() == Object.class) { // such as the key that stands for null
         hashing.check(layouts.doubts);
       }
-      made.checkIfLookedUp(holder, object);
+      made.noteIfLookedUp(holder, object);
       progress.put(object, Progress.NONE);
       reference(constant != null ? STATIC : GIVEN, Value.of(constant != null ? constant : given));
       return true;
@@ -538,7 +538,7 @@ final class FieldWriter {
     boolean isKept = kept != null && !slot.isStored && kept.containsKey(slot.name); // an earlier class has stored it
     boolean isAdvised = !isScalar && slot.isStored && layouts.isAdvised(value);
     if (isAdvised) {
-      made.checkIfLookedUp(holder, value);
+      made.noteIfLookedUp(holder, value);
     }
     if (isKept || !hasProxies && (!isAdvised || made.isGiven(value))
         && (home != null ? comesFromFactory(value, isScalar, home, slot)

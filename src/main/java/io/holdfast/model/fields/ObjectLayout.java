@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /** A class whose fields can be read: the user's own, or a library's. It may extend a collection of the JDK. */
 final class ObjectLayout implements FieldLayout {
   private static final Set<String> SERIAL_METHODS = Set.of("writeObject", "writeReplace", "readObject");
+  private static final String SPRING_VALUE = "org.springframework.beans.factory.annotation.Value";
   /** Libraries extend these for the nodes of their tables. Their two fields are fixed by their serial form. */
   private static final Set<Class<?>> ENTRIES = Set.of(SimpleEntry.class, SimpleImmutableEntry.class);
 
@@ -91,7 +92,8 @@ final class ObjectLayout implements FieldLayout {
       isState = choice.declares(FieldChoice.Declaration.STORING, field, root);
       isRebuilt = choice.declares(FieldChoice.Declaration.REBUILDING, field, root);
       isOfLibrary = choice.isOfLibrary(owner, root);
-      isSetting = BeanData.isSetting(field);
+      isSetting = Stream.of(field.getDeclaredAnnotations())
+          .anyMatch(each -> each.annotationType().getName().equals(SPRING_VALUE));
       isTransient = (isMarked || isSetting) && !isNamed && !isState;
       holdsAddresses = !isNamed && !isTransient && StoredAddresses.areDeclared(type);
       takesDependencies = Dependencies.include(type);

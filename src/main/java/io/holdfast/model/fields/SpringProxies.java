@@ -3,10 +3,14 @@ package io.holdfast.model.fields;
 import io.holdfast.model.binding.ClassFields;
 import io.holdfast.model.fields.FieldLayout.Holding;
 import io.holdfast.model.plain.PlainClass;
+import io.holdfast.model.reference.RemoteTypes;
 import io.holdfast.system.PerClass;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -32,6 +36,10 @@ public final class SpringProxies {
       .findAny());
   private static final ClassValue<Method> TARGET_OF = new PerClass<>(type -> Stream.of(type.getMethods())
       .filter(each -> each.getName().equals("getTarget")).findAny().orElseThrow());
+  private static final ClassValue<List<Field>> INHERITED = new PerClass<>(type ->
+      Stream.<Class<?>>iterate(type.getSuperclass(), each -> !RemoteTypes.isOfJdk(each), Class::getSuperclass)
+          .flatMap(each -> Stream.of(each.getDeclaredFields()))
+          .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()).toList());
 
   private SpringProxies() {
   }
@@ -60,9 +68,9 @@ public final class SpringProxies {
   static Object checkedTargetOf(Object proxy) {
     Object target = targetOf(proxy);
     if (target != proxy && !Proxy.isProxyClass(proxy.getClass())) {
-      for (Field field : ObjectParts.fieldsOf(proxy.getClass().getSuperclass())) {
+      for (Field field : INHERITED.get(proxy.getClass())) {
         Object value = ClassFields.read(field, proxy);
-        if (value != null && !value.equals(NestedConstructors.zero(field.getType()))) {
+        if (value != null && !value.equals(Array.get(Array.newInstance(field.getType(), 1), 0))) {
           throw UnfitField.saying("a private or final method has run on Spring's proxy of "
               + target.getClass().getName() + ", and has set the proxy's own field " + field.getName() + ", which is "
               + "not stored; make that method neither private nor final");
