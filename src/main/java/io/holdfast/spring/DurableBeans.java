@@ -1,12 +1,14 @@
 package io.holdfast.spring;
 
 import io.holdfast.host.SharedVerticle;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.CannotLoadBeanClassException;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -66,6 +68,8 @@ final class DurableBeans implements BeanFactoryPostProcessor {
     List<DurableBean> all = namesIn(beans).map(name -> read(beans, name, owners)).toList();
     owners.forEach((state, owner) -> withhold(beans, state, owner));
     for (DurableBean bean : all) {
+      bean.types().forEach((name, type) -> beans.getBeanDefinition(name) // so that advice keeps the class
+          .setAttribute(AutoProxyUtils.PRESERVE_TARGET_CLASS_ATTRIBUTE, !Modifier.isFinal(type.getModifiers())));
       beans.registerSingleton(bean.name(), DurableProxy.of(bean, beans));
       beans.registerDependentBean(EmbeddedHost.BEAN, bean.name());
       beans.registerBeanDefinition("holdfast." + bean.name(),

@@ -4,7 +4,11 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
 import org.springframework.util.ReflectionUtils;
@@ -42,6 +46,11 @@ final class DurableRules {
         || DurableBean.methodsOf(type).anyMatch(each -> DurableBean.isMarked(each, Set.of("PreDestroy")))) {
       problems.add(type.getSimpleName() + " expects Spring to stop or destroy it, while the object may end on another "
           + "replica or at another time; let " + bean.type().getSimpleName() + " implement AutoCloseable instead");
+    }
+    if (Stream.of(CommandLineRunner.class, ApplicationRunner.class, SmartInitializingSingleton.class)
+        .anyMatch(each -> each.isAssignableFrom(type))) {
+      problems.add(type.getSimpleName() + " expects Spring to run it at each start, which would repeat its effects on "
+          + "the stored state; provide the initial state in a @PostConstruct method");
     }
     if (ApplicationListener.class.isAssignableFrom(type)) {
       problems.add(type.getSimpleName() + " is an ApplicationListener; use a public @EventListener method of "

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -32,6 +33,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpStatus;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -249,10 +252,17 @@ class DurableBeanTest {
     }
   }
 
+  @Durable
+  public static class Seeding implements CommandLineRunner {
+    @Override
+    public void run(String... arguments) {
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"Undeclared, name the bean in state", "StoresSharedBean, name its type in state",
       "LooksUp, no stored field holds", "NamesNoBean, is not a bean", "Scoped, perKey", "WithFinalMethod, remove final",
-      "WithPreDestroy, AutoCloseable", "WithChangingSetting, make it final"})
+      "WithPreDestroy, AutoCloseable", "WithChangingSetting, make it final", "Seeding, @PostConstruct"})
   void whatWouldBeLostFailsTheStart(String type, String advice) throws ClassNotFoundException {
     Class<?> bean = Class.forName(getClass().getName() + "$" + type);
     assertThatThrownBy(() -> applications.startHost(data, bean, OrderStore.class)).hasStackTraceContaining(advice);
@@ -289,6 +299,32 @@ class DurableBeanTest {
         assertThat(context.getBean(OrderService.class).place("tea").id()).isEqualTo(id);
       }
     }
+  }
+
+  @EnableTransactionManagement
+  static class ProxiesOfInterfaces {
+    @Bean
+    PlatformTransactionManager transactionManager() {
+      return new Transactions().transactionManager();
+    }
+  }
+
+  @Durable
+  public static class FrontDesk implements Desk<Order> {
+    @Autowired
+    private OrderService orders;
+
+    @Override
+    @Transactional
+    public Order place(String item) {
+      return orders.place(item);
+    }
+  }
+
+  @Test
+  void oneCallsAnotherAlsoWhereSpringPrefersProxiesOfInterfaces() {
+    assertThat(applications.startHost(data, ProxiesOfInterfaces.class, FrontDesk.class, Configured.class)
+        .getBean(FrontDesk.class).place("tea")).isEqualTo(new Order(2, "tea"));
   }
 
   @EnableScheduling
