@@ -155,11 +155,11 @@ final class ObjectProxy implements ReferenceHandler, StoredRecords.OfProxy {
       if (method.getReturnType() == void.class) {
         answer.onFailure(failure -> log.warn("{}.{} has failed, and nobody waits for its answer: {}", model.name(),
             operation.name(), failure.toString()));
-        return null;
+        return CallFutures.handedOut(answer, null);
       }
       Future<?> given = operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy, operation))
           : CallFutures.of(answer);
-      return withNamedExceptions(given);
+      return CallFutures.handedOut(answer, withNamedExceptions(given));
     }
     if (method.isDefault()) {
       if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")

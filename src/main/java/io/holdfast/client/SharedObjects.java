@@ -477,7 +477,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return CallFutures.of(this.calls.exceptions.in(done).onFailure(recorded::fail));
+    return CallFutures.handedOut(done, CallFutures.of(this.calls.exceptions.in(done).onFailure(recorded::fail)));
   }
 
   /**
@@ -521,7 +521,8 @@ public final class SharedObjects implements ProxiesWithOptions {
     } catch (BadArguments refused) {
       done = Future.failedFuture(refused);
     }
-    return CallFutures.of(this.calls.exceptions.in(done).onFailure(together.calls()::fail));
+    return CallFutures.handedOut(done,
+        CallFutures.of(this.calls.exceptions.in(done).onFailure(together.calls()::fail)));
   }
 
   /** The reference to the object behind a proxy. References can be stored in other objects. */
@@ -584,9 +585,12 @@ public final class SharedObjects implements ProxiesWithOptions {
         return CallFutures.of(Future.failedFuture(new BadArguments(object + "." + operation + ": " + e.getMessage())));
       }
     }
-    return passed.isEmpty() ? call(object, operation, Arguments.positional(values)) : calls.exceptions.in(
-        CallFutures.map(send(CallTarget.of(object), operation, Arguments.positional(values), passed, Call.NO_DEADLINE,
-            terms), Value.class::cast));
+    if (passed.isEmpty()) {
+      return call(object, operation, Arguments.positional(values));
+    }
+    Future<Value> answer = CallFutures.map(send(CallTarget.of(object), operation, Arguments.positional(values), passed,
+        Call.NO_DEADLINE, terms), Value.class::cast);
+    return CallFutures.handedOut(answer, calls.exceptions.in(answer));
   }
 
   /** Calls an operation by name, with arguments by position or by name. The call has no deadline. */
@@ -635,7 +639,8 @@ public final class SharedObjects implements ProxiesWithOptions {
     Future<Value> answer = CallFutures.map(
         send(target, operation, arguments, null, deadline, key == null ? terms : terms.withKey(key)),
         Value.class::cast);
-    return terms.onContext() ? calls.exceptions.in(answer) : answer; // the blocking views expect errors of Holdfast
+    // The blocking views expect errors of Holdfast.
+    return terms.onContext() ? CallFutures.handedOut(answer, calls.exceptions.in(answer)) : answer;
   }
 
   private Future<Object> send(CallTarget target, String operation, Arguments arguments, PassedReferences passed,

@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,6 +33,9 @@ public record Origin(String object, long incarnation, long number, Origin before
      * @param context where the answer's callbacks run; null if a thread waits for it
      */
     Expected expect(Promise<Object> answer, ContextInternal context);
+
+    /** The code has got the Future of a call. The supplier tells its failure, unless the code has received that. */
+    void watch(Supplier<Throwable> overlooked);
 
     /** The method has returned this result, or this Future. */
     void returned(Object result);

@@ -1,6 +1,8 @@
 package io.holdfast.client.blocking;
 
 import io.holdfast.client.BlockingClient;
+import io.holdfast.client.future.CallFutures;
+import io.holdfast.client.future.ViewStage;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
@@ -80,8 +82,9 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     Method method = operation.method();
     if (method.getReturnType() == Future.class || method.getReturnType() == CompletionStage.class
         || method.getReturnType() == CompletableFuture.class) {
-      CompletableFuture<?> stage = stageOf(operations.call(proxy, operation, arguments, null), method);
-      return method.getReturnType() == Future.class ? onCallersContext(stage) : stage;
+      Future<?> answer = operations.call(proxy, operation, arguments, null);
+      CompletableFuture<?> stage = stageOf(answer, method);
+      return method.getReturnType() == Future.class ? CallFutures.handedOut(answer, onCallersContext(stage)) : stage;
     } else if (LazyResult.of(method.getReturnType()) != null && !method.getReturnType().isInstance(proxy)
         && !operation.wantsCopy()) {
       return LazyAnswer.of(method.getReturnType())
@@ -100,14 +103,14 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
   }
 
   private CompletableFuture<?> stageOf(Future<?> answer, Method method) {
-    CompletableFuture<Object> stage = new CompletableFuture<>();
-    answer.onComplete(stage::complete, failure -> {
+    ViewStage<Object> stage = new ViewStage<>(answer);
+    answer.onComplete(result -> stage.settle(result, null), failure -> {
       if (failure instanceof Failed failed) {
         Executor thread = exceptions.mayLoadClass(failed, method) ? OwnThreads.HOST.executor() : Runnable::run;
         CompletableFuture.supplyAsync(() -> exceptions.ofLater(failed, method), thread)
-            .exceptionally(noCopy -> failed).thenAccept(stage::completeExceptionally);
+            .exceptionally(noCopy -> failed).thenAccept(thrown -> stage.settle(null, thrown));
       } else {
-        stage.completeExceptionally(failure);
+        stage.settle(null, failure);
       }
     });
     return stage;

@@ -31,6 +31,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public class CallFuture<T> extends FutureImpl<T> {
   public final Interest interest; // null if the result cannot come from a TakingCall
+  volatile Receipt receipt; // null unless it follows from a call in a transaction
 
   public CallFuture(ContextInternal context, Interest interest) {
     super(context);
@@ -99,6 +100,7 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public void addListener(Completable<? super T> listener) {
+    takeReceipt();
     super.addListener(listener);
     if (interest != null) {
       interest.listenerCame();
@@ -106,6 +108,31 @@ public class CallFuture<T> extends FutureImpl<T> {
         promise.addListener(new PromiseWatch(this));
       }
     }
+  }
+
+  private void takeReceipt() {
+    if (receipt != null) {
+      receipt.isTaken = true;
+    }
+  }
+
+  /** Adds a step that never sees a failure, so the receipt goes on to the Future that the step makes. */
+  private <U> Future<U> passingFailure(Supplier<Future<U>> step) {
+    if (receipt == null) {
+      return step.get();
+    }
+    boolean wasTaken = receipt.isTaken;
+    Future<U> next = step.get();
+    receipt.isTaken = wasTaken;
+    if (next != this) {
+      receipt.passTo((CallFuture<U>) next);
+    }
+    return next;
+  }
+
+  @Override
+  public Future<T> onSuccess(Handler<? super T> handler) {
+    return passingFailure(() -> super.onSuccess(handler));
   }
 
   /** A promise that something else has completed, such as a timer, can no longer get the result of the call. */
@@ -119,6 +146,7 @@ public class CallFuture<T> extends FutureImpl<T> {
   }
 
   private void addUncounted(Completable<? super T> listener) {
+    takeReceipt();
     super.addListener(listener);
   }
 
@@ -173,12 +201,14 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public boolean succeeded() {
+    takeReceipt();
     polled();
     return super.succeeded();
   }
 
   @Override
   public boolean failed() {
+    takeReceipt();
     polled();
     return super.failed();
   }
@@ -191,6 +221,7 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public Throwable cause() {
+    takeReceipt();
     polled();
     return super.cause();
   }
@@ -246,6 +277,10 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public Future<T> timeout(long delay, TimeUnit unit) {
+    return passingFailure(() -> limited(delay, unit));
+  }
+
+  private Future<T> limited(long delay, TimeUnit unit) {
     if (!canBeGivenUp()) {
       return following(super.timeout(delay, unit));
     }
@@ -285,12 +320,17 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public <U> Future<U> map(Function<? super T, U> next) {
-    return mapping(this, Objects.requireNonNull(next, "No null mapper accepted"));
+    return passingFailure(() -> mapping(this, Objects.requireNonNull(next, "No null mapper accepted")));
   }
 
   @Override
   public <V> Future<V> map(V value) {
-    return mapping(this, result -> value, link(Interest.NO_CODE));
+    return passingFailure(() -> mapping(this, result -> value, link(Interest.NO_CODE)));
+  }
+
+  @Override
+  public <U> Future<U> compose(Function<? super T, Future<U>> onSuccess) {
+    return passingFailure(() -> compose(onSuccess, Future::failedFuture));
   }
 
   @Override
@@ -314,18 +354,19 @@ public class CallFuture<T> extends FutureImpl<T> {
     ComposedFuture<T, U> next = new ComposedFuture<>(context, new Interest(context, interest, code),
         Objects.requireNonNull(onSuccess, "No null success mapper accepted"),
         Objects.requireNonNull(onFailure, "No null failure mapper accepted"));
+    next.receipt = receipt == null ? null : new Receipt(); // before its step may pass a failure to it
     addListener(next);
     return next;
   }
 
   @Override
   public <U> Future<T> eventually(Supplier<Future<U>> next) {
-    return following(super.eventually(next), link(Interest.CLEANUP));
+    return passingFailure(() -> following(super.eventually(next), link(Interest.CLEANUP)));
   }
 
   @Override
   public Future<T> expecting(Expectation<? super T> expectation) {
-    return following(super.expecting(expectation), link(Interest.NO_CODE));
+    return passingFailure(() -> following(super.expecting(expectation), link(Interest.NO_CODE)));
   }
 
   @Override
@@ -377,15 +418,24 @@ public class CallFuture<T> extends FutureImpl<T> {
       Promise<Void> step = interest.beginStep();
       try {
         FutureBase<T> returned = run(result, failure);
-        if (returned instanceof CallFuture<T> call && call.interest != null) {
-          interest.follow(call.interest);
-          call.addUncounted(this::settle);
+        if (receipt != null && returned instanceof CallFuture<T> call) {
+          call.passingFailure(() -> endWith(returned));
         } else {
-          returned.addListener(this::settle);
+          endWith(returned);
         }
       } finally {
         interest.endStep(step);
       }
+    }
+
+    private Future<T> endWith(FutureBase<T> returned) {
+      if (returned instanceof CallFuture<T> call && call.interest != null) {
+        interest.follow(call.interest);
+        call.addUncounted(this::settle);
+      } else {
+        returned.addListener(this::settle);
+      }
+      return this;
     }
 
     private FutureBase<T> run(S result, Throwable failure) {

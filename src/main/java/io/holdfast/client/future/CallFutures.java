@@ -45,6 +45,23 @@ public final class CallFutures {
     return EXTENSIBLE ? CallFuture.mappingUnseen(source, step) : source.map(step);
   }
 
+  /**
+   * Returns what a program gets for a call. If the call is part of a transaction, the program has to receive its
+   * failure, or else fails with it.
+   *
+   * @param answer of the call
+   * @param given follows from the answer; null if the program gets nothing
+   */
+  public static <T> Future<T> handedOut(Future<?> answer, Future<T> given) {
+    Receipt receipt = EXTENSIBLE ? Receipt.of(answer) : null;
+    if (receipt == null || given == null) {
+      return given;
+    }
+    CallFuture<T> own = (CallFuture<T>) of(given);
+    receipt.passTo(own);
+    return own;
+  }
+
   /** A Future with the same outcome. */
   public static <T> Future<T> of(Future<T> source) {
     return EXTENSIBLE ? CallFuture.following(source) : source;

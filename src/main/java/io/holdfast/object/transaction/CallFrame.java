@@ -3,13 +3,19 @@ package io.holdfast.object.transaction;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
+import io.holdfast.object.Failures;
 import io.holdfast.object.Participant;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,7 +40,9 @@ public final class CallFrame implements Origin.Scope {
   int expected; // calls that its code has made, and that have neither their answer nor gone outside
 
   private volatile Future<?> returned; // null until its method has
-  HoldfastException uncaught; // of one of its calls; null for none
+  private HoldfastException uncaught; // of one of its calls; null for none
+  private List<Throwable> failedCalls = List.of();
+  private List<Supplier<Throwable>> watched = List.of();
   volatile boolean hasCodeEnded;
   Value result;
   HoldfastException failure;
@@ -72,12 +80,54 @@ public final class CallFrame implements Origin.Scope {
   }
 
   @Override
+  public void watch(Supplier<Throwable> overlooked) {
+    synchronized (transaction) {
+      if (!isOver && (expected > 0 || !failedCalls.isEmpty())) {
+        watched = watched.isEmpty() ? new ArrayList<>(2) : watched;
+        watched.add(overlooked);
+      }
+    }
+  }
+
+  @Override
   public void returned(Object outcome) {
     returned = outcome instanceof Future<?> later ? later : Future.succeededFuture();
   }
 
+  /** One of its calls has failed. After its code has ended, nothing can catch that. */
+  void callFailed(Throwable why) {
+    if (isDecided()) {
+      failWith(why);
+    } else {
+      failedCalls = failedCalls.isEmpty() ? new ArrayList<>(2) : failedCalls;
+      failedCalls.add(why);
+    }
+  }
+
+  /** Its code and its calls have ended. It fails with the first failure that the code has not received. */
+  void failIfOverlooked() {
+    if (!failedCalls.isEmpty()) {
+      Set<Throwable> failures = new HashSet<>(failedCalls);
+      watched.stream().map(Supplier::get).filter(failures::contains).findFirst().ifPresent(this::failWith);
+    }
+    watched = List.of();
+  }
+
+  private void failWith(Throwable why) {
+    if (uncaught == null) {
+      uncaught = Failures.of(why);
+      if (hasCodeEnded) {
+        end(result, failure, keepsChanges);
+      }
+    }
+  }
+
+  boolean hasFailedCalls() {
+    return uncaught != null || !failedCalls.isEmpty();
+  }
+
   /** Whether nothing can change the outcome of its code any more. */
-  boolean isDecided() {
+  private boolean isDecided() {
     return hasCodeEnded || returned != null && returned.isComplete();
   }
 

@@ -5,6 +5,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * A call that a user's code has made through a proxy. The proxy may have to find its object first, and the code need
@@ -28,6 +29,11 @@ final class ExpectedCall implements Origin.Expected {
   }
 
   @Override
+  public void watch(Supplier<Throwable> overlooked) {
+    frame.watch(overlooked);
+  }
+
+  @Override
   public void returned(Object result) {
     frame.returned(result);
   }
@@ -44,20 +50,19 @@ final class ExpectedCall implements Origin.Expected {
   }
 
   private void deliverFailure(AsyncResult<Object> outcome) {
-    frame.transaction.failUnlessCaught(frame, outcome.cause());
+    frame.transaction.callFailed(frame, outcome.cause());
     deliver(outcome);
   }
 
   private void deliver(AsyncResult<Object> outcome) {
-    if (context == null) {
-      close();
-    }
     if (outcome.succeeded()) {
       answer.tryComplete(outcome.result());
     } else {
       answer.tryFail(outcome.cause());
     }
-    if (!isClosed.get()) {
+    if (context == null) {
+      close();
+    } else if (!isClosed.get()) {
       context.runOnContext(afterCallbacks -> close());
     }
   }

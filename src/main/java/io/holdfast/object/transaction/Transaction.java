@@ -9,7 +9,6 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Names;
 import io.holdfast.model.Origin;
 import io.holdfast.object.Clock;
-import io.holdfast.object.Failures;
 import io.holdfast.object.Participant;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
@@ -122,13 +121,9 @@ public final class Transaction {
     advance(caller);
   }
 
-  /** A failure that comes after the code has ended cannot be caught, so the caller fails with it. */
-  synchronized void failUnlessCaught(CallFrame caller, Throwable failure) {
-    if (caller.isDecided() && !caller.isOver && caller.uncaught == null) {
-      caller.uncaught = Failures.of(failure);
-      if (caller.hasCodeEnded) {
-        caller.end(caller.result, caller.failure, caller.keepsChanges);
-      }
+  synchronized void callFailed(CallFrame caller, Throwable failure) {
+    if (!caller.isOver) {
+      caller.callFailed(failure);
     }
   }
 
@@ -230,7 +225,7 @@ public final class Transaction {
       return open();
     }
     boolean isAlone = phase == Phase.ALONE || phase == Phase.OPEN && members.size() == 1 && outermost.active == null
-        && outermost.uncaught == null && outermost.expected == 0
+        && !outermost.hasFailedCalls() && outermost.expected == 0
         && (outermost.queued == null || outermost.queued.isEmpty());
     if (isAlone) {
       phase = Phase.OVER;
@@ -332,6 +327,10 @@ public final class Transaction {
       };
     } else if (!frame.hasCodeEnded || frame.expected > 0) {
       return NOTHING;
+    }
+    frame.failIfOverlooked();
+    if (frame.hasFailed()) {
+      return nextStep(frame);
     }
     frame.isOver = true;
     return frame.isOutermost() ? toCommit() : toAnswer(frame);

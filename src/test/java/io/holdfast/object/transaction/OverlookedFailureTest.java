@@ -1,0 +1,165 @@
+package io.holdfast.object.transaction;
+
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A method debits an empty wallet, and then credits another. The credit counts only if it has seen the debit fail. */
+class OverlookedFailureTest {
+  @TempDir
+  static Path data;
+  private static Bank bank;
+
+  public static class Short extends RuntimeException {
+    public Short(String message) {
+      super(message);
+    }
+  }
+
+  public static class Wallet {
+    private long cents;
+
+    public long add(long amount) {
+      if (cents + amount < 0) {
+        throw new Short("short");
+      }
+      cents += amount;
+      return cents;
+    }
+  }
+
+  public interface WithFuture {
+    Future<Long> add(long amount);
+  }
+
+  public interface WithStage {
+    CompletableFuture<Long> add(long amount);
+  }
+
+  public interface WithNothing {
+    void add(long amount);
+  }
+
+  record Views(String name) {
+    Future<Long> add(long amount) {
+      return bank.objects.existing(WithFuture.class, name).add(amount);
+    }
+
+    CompletableFuture<Long> stage(long amount) {
+      return bank.objects.blocking().existing(WithStage.class, name).add(amount);
+    }
+
+    Future<Long> ofBlockingView(long amount) {
+      return bank.objects.blocking().existing(WithFuture.class, name).add(amount);
+    }
+
+    Object withoutResult(long amount) {
+      bank.objects.existing(WithNothing.class, name).add(amount);
+      return null;
+    }
+
+    Future<?> inBatch(long amount) {
+      return bank.objects.batch(bank.objects.existing(WithFuture.class, name), wallet -> wallet.add(amount));
+    }
+
+    Future<Value> untyped(long amount) {
+      return bank.objects.call(name, "add", Value.of(amount));
+    }
+  }
+
+  enum Debit {
+    DROPPED(false, wallet -> wallet.add(-5)),
+    MAPPED(false, wallet -> wallet.add(-5).map(left -> left + 1).mapEmpty()),
+    ON_SUCCESS(false, wallet -> wallet.add(-5).onSuccess(left -> { })),
+    COMPOSED(false, wallet -> wallet.add(-5).compose(wallet::add)),
+    IN_A_STEP(false, wallet -> wallet.add(0).compose(left -> wallet.add(-5))),
+    LIMITED(false, wallet -> wallet.add(-5).timeout(1, TimeUnit.MINUTES).eventually(Future::succeededFuture)),
+    VOID(false, wallet -> wallet.withoutResult(-5)),
+    UNTYPED(false, wallet -> wallet.untyped(-5)),
+    IN_BATCH(false, wallet -> wallet.inBatch(-5)),
+    STAGE(false, wallet -> wallet.stage(-5)),
+    OF_BLOCKING_VIEW(false, wallet -> wallet.ofBlockingView(-5)),
+    OTHERWISE(true, wallet -> wallet.add(-5).otherwise(0L)),
+    ON_FAILURE(true, wallet -> wallet.add(-5).map(left -> left + 1).onFailure(why -> { })),
+    RECOVERED_STEP(true, wallet -> wallet.add(0).compose(left -> wallet.add(-5)).recover(why -> wallet.add(0))),
+    RECOVERED_UNTYPED(true, wallet -> wallet.untyped(-5).otherwiseEmpty()),
+    RECOVERED_BATCH(true, wallet -> wallet.inBatch(-5).otherwiseEmpty()),
+    RECOVERED_STAGE(true, wallet -> wallet.stage(-5).exceptionally(why -> 0L)),
+    RECOVERED_OF_BLOCKING_VIEW(true, wallet -> wallet.ofBlockingView(-5).otherwise(0L));
+
+    final boolean isReceived;
+    final Function<Views, Object> start;
+
+    Debit(boolean isReceived, Function<Views, Object> start) {
+      this.isReceived = isReceived;
+      this.start = start;
+    }
+  }
+
+  public static class Order {
+    /** The reads in between let the debit end while this method still runs. */
+    public Future<Long> pay(Debit debit) {
+      debit.start.apply(new Views("wallet/from-" + debit));
+      Views payee = new Views("wallet/to-" + debit);
+      return payee.add(0).compose(payee::add).compose(payee::add).compose(none -> payee.add(5));
+    }
+
+    public CompletableFuture<Long> inStages(boolean fails) {
+      Views first = new Views("wallet/first");
+      return first.stage(1).thenCompose(cents -> new Views("wallet/second").stage(1))
+          .thenCompose(cents -> first.stage(fails ? -100 : 1));
+    }
+  }
+
+  @BeforeAll
+  static void open() {
+    bank = new Bank(data, ThreadingModel.EVENT_LOOP);
+    await(bank.vertx.deployVerticle(SharedVerticle.perKey("wallet", Wallet.class, key -> new Wallet())));
+    await(bank.vertx.deployVerticle(SharedVerticle.perKey("order", Order.class, key -> new Order())));
+  }
+
+  @AfterAll
+  static void close() {
+    bank.close();
+  }
+
+  private static long cents(String wallet) {
+    return await(new Views("wallet/" + wallet).add(0));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theMethodFailsUnlessItsCodeReceivesTheFailure(Debit debit) {
+    Future<Value> paid = bank.objects.call("order/1", "pay", debit);
+    if (debit.isReceived) {
+      await(paid);
+    } else {
+      assertThat(failureOf(paid)).hasMessageContaining("short");
+    }
+    assertThat(cents("to-" + debit)).isEqualTo(debit.isReceived ? 5 : 0);
+  }
+
+  @Test
+  void theStepsOfACompletableFutureStayInTheTransaction() {
+    assertThat(failureOf(bank.objects.call("order/2", "in_stages", Value.of(true)))).hasMessageContaining("short");
+    assertThat(List.of(cents("first"), cents("second"))).containsOnly(0L);
+    await(bank.objects.call("order/2", "in_stages", Value.of(false)));
+    assertThat(List.of(cents("first"), cents("second"))).containsExactly(2L, 1L);
+  }
+}
