@@ -161,8 +161,8 @@ def application(stack: contextlib.ExitStack, program: list[str], hosts: int) -> 
         config: dict[str, Any] = {"data": str(data / str(number)), "authkeyFile": str(data / "key"), "bridge": bridge,
                                   "python": "off", "http": {"address": "off"}}
         if hosts > 1:
-            config["cluster"] = {"address": member, "join": list(bridges), "expect": hosts, "logPort": _free_port(),
-                                 "eventBusPort": _free_port(), "secretFile": str(data / "secret")}
+            config["cluster"] = {"address": member, "join": list(bridges), "expect": hosts,
+                                 "secretFile": str(data / "secret")}
         processes.append(start(stack, [*command, *program, json.dumps(config)], stderr=_log(stack)))
     for process in processes:
         _ready(process)

@@ -46,6 +46,10 @@ public final class TransferHost {
   }
 
   public static void main(String[] arguments) {
+    Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> { // else the event loops would run on
+      failure.printStackTrace();
+      System.exit(1);
+    });
     Vertx vertx = Vertx.vertx();
     vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(new JsonObject(arguments[0]))).await();
     SharedObjects objects = SharedObjects.connect(vertx).await();
