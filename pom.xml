@@ -269,6 +269,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>6.2.19</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Spring's @PostConstruct and @PreDestroy -->
+      <groupId>jakarta.annotation</groupId>
+      <artifactId>jakarta.annotation-api</artifactId>
+      <version>3.0.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- marks what is not the API -->
       <groupId>org.jetbrains</groupId>
       <artifactId>annotations</artifactId>
@@ -959,7 +972,7 @@
             <version>3.12.0</version>
             <configuration>
               <sourcepath>${documented.sources}</sourcepath>
-              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.client.bridge:io.holdfast.client.call:io.holdfast.client.future:io.holdfast.client.listener:io.holdfast.demo:io.holdfast.model.*:io.holdfast.model.binding.*:io.holdfast.object.batch:io.holdfast.object.instance:io.holdfast.object.loop:io.holdfast.object.monitor:io.holdfast.object.paging:io.holdfast.object.quota:io.holdfast.object.reference:io.holdfast.object.session:io.holdfast.schema:io.holdfast.schema.*:io.holdfast.pickle:io.holdfast.server.*:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic</excludePackageNames>
+              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.client.bridge:io.holdfast.client.call:io.holdfast.client.future:io.holdfast.client.listener:io.holdfast.demo:io.holdfast.model.*:io.holdfast.model.binding.*:io.holdfast.object.batch:io.holdfast.object.instance:io.holdfast.object.loop:io.holdfast.object.monitor:io.holdfast.object.paging:io.holdfast.object.quota:io.holdfast.object.reference:io.holdfast.object.session:io.holdfast.schema:io.holdfast.schema.*:io.holdfast.pickle:io.holdfast.server.*:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic:org.h2.mvstore</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

@@ -1770,8 +1770,9 @@ export interface Host {
       user: string; name: string; text: string }; number: number; difference: string[]; before: { version: number;
       value: any; sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null
       } | null; entries: ({ name: string; key: any; before: { version: number; value: any; sorted?: number[][] | null }
-      | null; after: { version: number; value: any; sorted?: number[][] | null } | null })[]; continued: boolean })[];
-      begins_ms: number | null; gaps: ({ from_ms: number; to_ms: number })[]; latest_ms: number; next: string | null }>;
+      | null; after: { version: number; value: any; sorted?: number[][] | null } | null })[]; continued: boolean;
+      transaction: { id: string; objects: number; partners: string[]; operations: string[] } | null })[]; begins_ms:
+      number | null; gaps: ({ from_ms: number; to_ms: number })[]; latest_ms: number; next: string | null }>;
 
   /**
    * Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
@@ -1812,14 +1813,14 @@ export interface Host {
       before: { version: number; value: any; sorted?: number[][] | null } | null; after: { version: number; value: any;
       sorted?: number[][] | null } | null; entries: ({ name: string; key: any; before: { version: number; value: any;
       sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null } | null
-      })[]; continued: boolean }; changes_data: boolean; index: number; from: number; to: number; reminders: ({ name:
-      string; before: { at_ms: number; every_ms: number; op: string; args: any } | null; after: { at_ms: number;
-      every_ms: number; op: string; args: any } | null })[]; events: ({ part: 'state' | 'entries' | 'reminders' |
-      'messages' | 'tasks' | 'failed_messages' | 'answers'; kind: 'sent' | 'continued' | 'dropped'; id: number; subject:
-      string; outcome: { object: string; op: string; args: any } | null })[]; keys: ({ id: string; status: 'done' |
-      'failed' | 'undone' | 'free'; is_own: boolean; until_ms: number })[] })[]; begins_ms: number | null; gaps: ({
-      from_ms: number; to_ms: number })[]; latest_ms: number; first_index: number; last_index: number; next: string |
-      null }>;
+      })[]; continued: boolean; transaction: { id: string; objects: number; partners: string[]; operations: string[] } |
+      null }; changes_data: boolean; index: number; from: number; to: number; reminders: ({ name: string; before: {
+      at_ms: number; every_ms: number; op: string; args: any } | null; after: { at_ms: number; every_ms: number; op:
+      string; args: any } | null })[]; events: ({ part: 'state' | 'entries' | 'reminders' | 'messages' | 'tasks' |
+      'failed_messages' | 'answers'; kind: 'sent' | 'continued' | 'dropped'; id: number; subject: string; outcome: {
+      object: string; op: string; args: any } | null })[]; keys: ({ id: string; status: 'done' | 'failed' | 'undone' |
+      'free'; is_own: boolean; until_ms: number })[] })[]; begins_ms: number | null; gaps: ({ from_ms: number; to_ms:
+      number })[]; latest_ms: number; first_index: number; last_index: number; next: string | null }>;
 
   /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.
@@ -1850,11 +1851,12 @@ export interface Host {
    * or none, and nobody sees a part of it. Each call is {object, op, args}. With 'use', results of earlier calls
    * are its arguments: [{argument: 0, result: 0}] puts the result of the first call in place of the first
    * argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a
-   * batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.
+   * batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none. They may
+   * be built-in objects, keys, Java actors and durable objects.
    */
   batch(calls: readonly ({ object: string; op: string; args: unknown; use: readonly ({ argument: Integer; result:
-      Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null })[]):
-      Promise<any[]>;
+      Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null; overload?: string |
+      null })[]): Promise<any[]>;
 
   /**
    * Has a type of actors store the version 'to' from now on, or without it the version of its latest class.

@@ -6,11 +6,11 @@ import io.holdfast.host.objects.PerKeyDeployment;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
-import io.holdfast.object.StorageNeeds;
 import io.holdfast.object.instance.CallRules;
 import io.holdfast.object.instance.LoopBlocking;
 import io.holdfast.object.instance.Recipe;
 import io.holdfast.object.instance.Recipes;
+import io.holdfast.object.instance.StorageNeeds;
 import io.holdfast.object.reference.ListenerRemoval;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.types.BuiltInTypes;
@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -41,6 +42,11 @@ public final class RecipeDeployment {
   /** See {@link Recipes#confirm}. */
   public static Future<Void> confirm(Vertx vertx) {
     return VertxHost.of(vertx).recipes().confirm();
+  }
+
+  /** The class that the factory of such an object makes; empty if it has no factory. */
+  public static Optional<Class<?>> classOf(SharedVerticle object) {
+    return object.recipe().map(Recipe::type);
   }
 
   static Future<Void> deploy(Recipe given, CallRules rules, ContextInternal context) {

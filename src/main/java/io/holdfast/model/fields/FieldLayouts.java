@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The layouts of the classes that one instance holds, or that many do. One thread uses it at a time. */
@@ -30,6 +31,8 @@ final class FieldLayouts {
   /** Those of the state that is being written or read. */
   FieldDoubts doubts;
   final CommonObjects common = new CommonObjects(this);
+  /** By beans: where each keeps data in memory. */
+  final Map<Object, Optional<String>> dataOfBeans = new IdentityHashMap<>(2);
   /** Those whose fields were written. */
   final List<Class<?>> classes = new ArrayList<>();
   final Class<?> root;
@@ -67,6 +70,12 @@ final class FieldLayouts {
   /** As {@link Dependencies#mayHoldData}, which is too slow for each call. */
   boolean mayHoldData(Class<?> dependency) {
     return withData.computeIfAbsent(dependency, type -> Dependencies.mayHoldData(type, classNames));
+  }
+
+  /** Whether it is a proxy of Spring around an object of the application, which may have data. */
+  boolean isAdvised(Object object) {
+    Object target = SpringProxies.targetOf(object);
+    return target != object && of(target.getClass()) instanceof ObjectLayout && parts.isOwn().test(target.getClass());
   }
 
   static Class<?> boxed(Class<?> type) {
