@@ -50,7 +50,7 @@ class BankOfVotersIT {
   private static final int ACCOUNTS = 8;
   private static final long OPENING_CENTS = 1_000;
   private static final int TELLERS = 9;
-  private static final int CALLS_PER_STEP = 20;
+  private static final int CALLS_PER_STEP = 30;
   private static final Duration STEP = Duration.ofMinutes(3);
 
   @TempDir
@@ -74,6 +74,7 @@ class BankOfVotersIT {
   private final class Caller {
     private final AtomicInteger answers = new AtomicInteger();
     private final Future<Void> ended;
+    private int goal;
 
     Caller(IntFunction<Future<?>> call) {
       ended = Future.future(end -> Thread.startVirtualThread(() -> {
@@ -221,10 +222,9 @@ class BankOfVotersIT {
   }
 
   private void requireProgress(String step) {
-    for (Caller caller : callers) {
-      int goal = caller.answers.get() + CALLS_PER_STEP;
-      until("answers after " + step, STEP, () -> caller.answers.get() >= goal || !mistakes.isEmpty());
-    }
+    callers.forEach(caller -> caller.goal = caller.answers.get() + CALLS_PER_STEP);
+    until("answers after " + step, STEP,
+        () -> !mistakes.isEmpty() || callers.stream().allMatch(caller -> caller.answers.get() >= caller.goal));
     assertThat(mistakes).as("after %s", step).isEmpty();
   }
 
