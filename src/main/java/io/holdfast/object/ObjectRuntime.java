@@ -162,7 +162,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Runs the call, or queues it behind the one that is running. */
   public void call(Call call) {
     if (call.origin() != null && object instanceof UserObject) {
-      AwaitedObjects.add(live.name, call);
+      AwaitedObjects.add(live.name, InnerCall.asMade(call)); // a transaction answers only that one
     }
     if (call instanceof InnerCall inner) {
       participant.arrive(inner);
