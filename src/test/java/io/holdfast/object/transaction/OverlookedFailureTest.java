@@ -113,11 +113,12 @@ class OverlookedFailureTest {
   }
 
   public static class Order {
-    /** The reads in between let the debit end while this method still runs. */
+    /** Calls of one object keep their order, so the debit ends while this method still runs. */
     public Future<Long> pay(Debit debit) {
-      debit.start.apply(new Views("wallet/from-" + debit));
-      Views payee = new Views("wallet/to-" + debit);
-      return payee.add(0).compose(payee::add).compose(payee::add).compose(none -> payee.add(5));
+      Views payer = new Views("wallet/from-" + debit);
+      debit.start.apply(payer);
+      return payer.add(0).compose(payer::add).compose(payer::add)
+          .compose(none -> new Views("wallet/to-" + debit).add(5));
     }
 
     public CompletableFuture<Long> inStages(boolean fails) {
