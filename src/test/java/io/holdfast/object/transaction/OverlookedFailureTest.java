@@ -26,18 +26,12 @@ class OverlookedFailureTest {
   static Path data;
   private static Bank bank;
 
-  public static class Short extends RuntimeException {
-    public Short(String message) {
-      super(message);
-    }
-  }
-
   public static class Wallet {
     private long cents;
 
     public long add(long amount) {
       if (cents + amount < 0) {
-        throw new Short("short");
+        throw new IllegalStateException("short");
       }
       cents += amount;
       return cents;
