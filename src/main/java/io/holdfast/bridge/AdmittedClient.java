@@ -225,7 +225,7 @@ final class AdmittedClient {
     }
     connection.answersLater();
     unread.tell();
-    HandoffBatch.now(); // calls before the goodbye still run
+    HandoffBatch.handOver(); // calls before the goodbye still run
     isEnding = true;
     host.sessions().end(session).onComplete(ended -> connection.run(
         () -> connection.answeredLate(replyAddress, ended.cause())));
@@ -234,7 +234,7 @@ final class AdmittedClient {
 
   void endSession() {
     unread.tell();
-    HandoffBatch.now();
+    HandoffBatch.handOver();
     isEnding = true;
     host.sessions().end(session);
   }
@@ -260,7 +260,7 @@ final class AdmittedClient {
     }
     principal.leave();
     unread.tell();
-    HandoffBatch.now();
+    HandoffBatch.handOver();
     host.sessions().detach(session, connection);
   }
 }

@@ -64,7 +64,7 @@ final class OpenCalls {
    */
   private void awaitBurst() {
     burstWaits = true;
-    HandoffBatch.now();
+    HandoffBatch.handOver();
     AtomicInteger busy = new AtomicInteger(setup.loops().size());
     setup.loops().forEach(each -> each.execute(() -> {
       if (busy.decrementAndGet() == 0) {

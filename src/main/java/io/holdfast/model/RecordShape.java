@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -177,14 +178,19 @@ public final class RecordShape implements Conversion {
       if (lacksCollection) {
         leaveToConstructor(dict, arguments);
       }
-    } else if (value instanceof TupleValue tuple && tuple.items().size() == names.length) {
+    } else if (value instanceof TupleValue tuple && takesTupleOf(tuple.items().size())) {
       for (int i = 0; i < names.length; i++) {
-        arguments[i] = part(i, tuple.items().get(i));
+        arguments[i] = i < tuple.items().size() ? part(i, tuple.items().get(i)) : Optional.empty();
       }
     } else {
       throw Conversion.not(value);
     }
     return construct(arguments);
+  }
+
+  private boolean takesTupleOf(int size) {
+    return size == names.length
+        || size < names.length && IntStream.range(size, names.length).allMatch(i -> absentIfEmpty[i]);
   }
 
   /** As {@link #toJava} of the dict that has these values, in the order of {@link #names()}. */

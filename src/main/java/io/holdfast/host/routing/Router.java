@@ -253,7 +253,7 @@ public final class Router implements Routes {
     String name = call.target().name();
     if (BatchRun.isOne(call)) {
       call.reachOthersBy(inner);
-      HandoffBatch.now(); // or the batch could reach its further objects before the calls that came ahead of it
+      HandoffBatch.handOver(); // or the batch could reach its further objects before the calls that came ahead of it
     }
     ObjectVerticle running = objects.running(name);
     if (running != null) {

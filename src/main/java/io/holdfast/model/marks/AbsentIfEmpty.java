@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Marks an {@code Optional} that was added to a released result. Its dict has no such entry while it is empty, so
- * programs that compare or unpack the dict go on working. Not for facts.
+ * programs that compare or unpack the dict go on working. A tuple may end before it. Not for facts.
  */
 @ApiStatus.Internal
 @Retention(RetentionPolicy.RUNTIME)

@@ -55,7 +55,7 @@ public final class HandoffBatch {
   }
 
   /** Hands over now: for who is about to tell a loop something by another way. */
-  public static void now() {
+  public static void handOver() {
     OF_THREAD.get().flush();
   }
 

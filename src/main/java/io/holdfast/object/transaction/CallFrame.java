@@ -24,6 +24,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class CallFrame implements Origin.Scope {
+  /** How far its method is. Once it is {@code DECIDED}, nothing can change the outcome of its code. */
+  enum Progress { RUNNING, RETURNED, DECIDED }
+
   public final Transaction transaction;
   /** The call that its object runs. */
   public final Call call;
@@ -40,6 +43,7 @@ public final class CallFrame implements Origin.Scope {
   int expected; // calls that its code has made, and that have neither their answer nor gone outside
 
   private volatile Future<?> returned; // null until its method has
+  volatile boolean wasDecidedAtReturn;
   private HoldfastException uncaught; // of one of its calls; null for none
   private List<Throwable> failedCalls = List.of();
   private List<Supplier<Throwable>> watched = List.of();
@@ -91,12 +95,14 @@ public final class CallFrame implements Origin.Scope {
 
   @Override
   public void returned(Object outcome) {
-    returned = outcome instanceof Future<?> later ? later : Future.succeededFuture();
+    Future<?> its = outcome instanceof Future<?> later ? later : Future.succeededFuture();
+    wasDecidedAtReturn = its.isComplete();
+    returned = its;
   }
 
-  /** One of its calls has failed. After its code has ended, nothing can catch that. */
-  void callFailed(Throwable why) {
-    if (isDecided()) {
+  /** @param isTooLate whether the outcome of its code was decided before, so that nothing can catch the failure */
+  void callFailed(Throwable why, boolean isTooLate) {
+    if (isTooLate) {
       failWith(why);
     } else {
       failedCalls = failedCalls.isEmpty() ? new ArrayList<>(2) : failedCalls;
@@ -126,9 +132,10 @@ public final class CallFrame implements Origin.Scope {
     return uncaught != null || !failedCalls.isEmpty();
   }
 
-  /** Whether nothing can change the outcome of its code any more. */
-  private boolean isDecided() {
-    return hasCodeEnded || returned != null && returned.isComplete();
+  Progress progress() {
+    Future<?> its = returned;
+    return hasCodeEnded || its != null && its.isComplete() ? Progress.DECIDED
+        : its != null ? Progress.RETURNED : Progress.RUNNING;
   }
 
   /** Its code has ended. A failure that nobody could catch becomes its own. */

@@ -1,6 +1,7 @@
 package io.holdfast.object.transaction;
 
 import io.holdfast.model.Origin;
+import io.holdfast.object.transaction.CallFrame.Progress;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -16,6 +17,8 @@ final class ExpectedCall implements Origin.Expected {
   private final Promise<Object> answer;
   private final ContextInternal context; // null if a thread waits for the answer
   private final AtomicBoolean isClosed = new AtomicBoolean();
+  /** Noted before the next call begins, whose answer may overtake the failure; null until then. */
+  volatile Progress atFailure;
 
   ExpectedCall(CallFrame frame, Promise<Object> answer, ContextInternal context) {
     this.frame = frame;
@@ -42,15 +45,18 @@ final class ExpectedCall implements Origin.Expected {
   public void answered(AsyncResult<Object> outcome) {
     if (outcome.succeeded() || isClosed.get()) {
       deliver(outcome);
-    } else if (context == null) {
-      deliverFailure(outcome);
+      return;
+    }
+    Progress caller = atFailure != null ? atFailure : frame.progress();
+    if (caller != Progress.RUNNING || context == null) {
+      deliverFailure(outcome, caller == Progress.DECIDED);
     } else { // behind the method, which may be about to return without this Future
-      context.runOnContext(returned -> deliverFailure(outcome));
+      context.runOnContext(returned -> deliverFailure(outcome, frame.wasDecidedAtReturn));
     }
   }
 
-  private void deliverFailure(AsyncResult<Object> outcome) {
-    frame.transaction.callFailed(frame, outcome.cause());
+  private void deliverFailure(AsyncResult<Object> outcome, boolean isTooLate) {
+    frame.transaction.callFailed(frame, outcome.cause(), isTooLate);
     deliver(outcome);
   }
 

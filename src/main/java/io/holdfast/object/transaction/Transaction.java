@@ -121,9 +121,9 @@ public final class Transaction {
     advance(caller);
   }
 
-  synchronized void callFailed(CallFrame caller, Throwable failure) {
+  synchronized void callFailed(CallFrame caller, Throwable failure, boolean isTooLate) {
     if (!caller.isOver) {
-      caller.callFailed(failure);
+      caller.callFailed(failure, isTooLate);
     }
   }
 
@@ -352,6 +352,11 @@ public final class Transaction {
 
   private Runnable toAnswer(CallFrame frame) {
     frame.parent.active = null;
+    Origin maker = InnerCall.asMade(frame.call).origin();
+    if (frame.failure != null && maker != null && maker.scope() instanceof ExpectedCall expected
+        && expected.frame == frame.parent) {
+      expected.atFailure = frame.parent.progress();
+    }
     return () -> {
       if (frame.failure == null) {
         InnerCall.asMade(frame.call).succeed(frame.result);

@@ -213,13 +213,14 @@ class PlainMarksTest extends HostPerTest {
     };
   }
 
-  /** Those of the API, with their containers. */
+  /** Those of the API, with their containers. Spring reads its own before any deployment. */
   private static List<Class<?>> ourAnnotations() throws IOException, ClassNotFoundException {
     List<Class<?>> all = new ArrayList<>();
     Path root = Path.of("src/main/java");
     for (Path file : Directories.walk(root).filter(Files::isRegularFile).toList()) {
       String source = Files.readString(file);
-      if (source.contains("\npublic @interface ") && !source.contains("@ApiStatus.Internal")) {
+      if (source.contains("\npublic @interface ") && !source.contains("@ApiStatus.Internal")
+          && !file.getParent().endsWith("spring")) {
         all.add(Class.forName(root.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.')));
         all.addAll(List.of(all.getLast().getDeclaredClasses()));
       }
