@@ -8,6 +8,7 @@ import io.holdfast.host.SharedVerticle;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -111,8 +112,13 @@ class OverlookedFailureTest {
     public Future<Long> pay(Debit debit) {
       Views payer = new Views("wallet/from-" + debit);
       debit.start.apply(payer);
-      return payer.add(0).compose(payer::add).compose(payer::add)
+      return payer.add(0).compose(Order::later).compose(payer::add).compose(Order::later).compose(payer::add)
           .compose(none -> new Views("wallet/to-" + debit).add(5));
+    }
+
+    /** Quick answers could otherwise decide the method before it returns, and before any callback has run. */
+    private static Future<Long> later(long cents) {
+      return Future.future(next -> Vertx.currentContext().runOnContext(now -> next.complete(cents)));
     }
 
     public CompletableFuture<Long> inStages(boolean fails) {
