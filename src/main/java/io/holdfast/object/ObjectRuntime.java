@@ -369,14 +369,15 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (own != null) {
       used();
       return live.type.model().overloadOf(own, call.arguments());
-    } else if (call.operation().equals(BatchRun.OF_ONE)
+    }
+    CommonNames.requireUnmistaken(live.type.model(), call.data());
+    if (call.operation().equals(BatchRun.OF_ONE)
         && (call instanceof InnerCall || object instanceof UserObject || call.idempotencyKey() != null)) {
       used();
       return BatchRun.MODEL;
     } else if (call.operation().equals(BatchRun.OF_ONE) || ReferenceNames.childCalledBy(call.operation()) != null) {
       used();
     }
-    CommonNames.requireUnmistaken(live.type.model(), call.data());
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
     common = common == null && object instanceof UserObject<?> user ? user.ofHost(call) : common;
     return common != null || call.operation().equals(RECEIVED) ? common
