@@ -57,6 +57,7 @@ class IdempotencyScriptsTest {
           .isEqualTo(Value.of(0));
 
       cluster.create("counter", "not/an-actor");
+      cluster.create("queue", "jobs");
       for (String other : List.of("", "jobs", "not/an-actor")) {
         assertThat(cluster.world.failureOf(pay(at, other, "a").answer())).isInstanceOf(BadArguments.class)
             .hasMessageContaining("leave the key out");
