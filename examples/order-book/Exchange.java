@@ -18,11 +18,12 @@ import java.util.stream.Stream;
 /** Sends the requests of a file to a book, which is stored in ./order-book-journal, and prints what comes of them. */
 public class Exchange {
   private static final int IN_FLIGHT = 256;
+  private static final int MOST_ORDERS = 10_000_000; // each is a key, and a host takes a million by default
 
   public static void main(String[] args) throws IOException {
     Vertx vertx = Vertx.vertx();
     try (Stream<String> requests = Files.lines(Path.of(args[0]))) {
-      Host.start(vertx, new HostOptions().setData(Path.of("order-book-journal"))).await();
+      Host.start(vertx, new HostOptions().setData(Path.of("order-book-journal")).setMaxObjects(MOST_ORDERS)).await();
       SharedObjects objects = SharedObjects.connect(vertx).await().throwing(Rejected.class);
       vertx.deployVerticle(SharedVerticle.perKey("order", Order.class, _ -> new Order()).reading("status")).await();
       vertx.deployVerticle(SharedVerticle.perKey("book", Book.class,
