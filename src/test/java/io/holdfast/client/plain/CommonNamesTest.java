@@ -166,9 +166,16 @@ class CommonNamesTest {
     until("all three have run", () -> ran(name).equals(List.of("made", method, method, method)));
   }
 
+  @TestFactory
+  Stream<DynamicTest> aBatchOfAStoredObjectMeansTheMethodOfTheClass() {
+    return Stream.of(Hosting.PER_KEY, Hosting.DURABLE).map(hosting -> reachesEachMethod("a batch", hosting,
+        (name, method) -> await(objects.batch(objects.existing(KeyedParcel.class, name),
+            each -> callLater(each, method))).getFirst()));
+  }
+
   @ParameterizedTest
-  @EnumSource
-  void aBatchIsRefusedWithoutEffect(Hosting hosting) {
+  @EnumSource(names = {"SINGLETON", "OF_PLAIN"})
+  void aBatchOfAnotherIsRefusedWithoutEffect(Hosting hosting) {
     String name = make(hosting);
     for (String method : methods()) {
       assertThat(failureOf(objects.batch(objects.existing(KeyedParcel.class, name), each -> callLater(each, method))))
