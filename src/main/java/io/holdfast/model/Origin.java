@@ -5,7 +5,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,8 +34,8 @@ public record Origin(String object, long incarnation, long number, Origin before
      */
     Expected expect(Promise<Object> answer, ContextInternal context);
 
-    /** The code has got the Future of a call. The supplier tells its failure, unless the code has received that. */
-    void watch(Supplier<Throwable> overlooked);
+    /** The Future of one of its calls has failed. The supplier tells whether the code has received that. */
+    void watch(Throwable failure, BooleanSupplier isReceived);
 
     /** The method has returned this result, or this Future. */
     void returned(Object result);

@@ -22,7 +22,7 @@ final class Receipt {
       return null;
     }
     Receipt receipt = new Receipt();
-    origin.scope().watch(() -> receipt.isTakenAnywhere() ? null : answer.cause());
+    answer.onFailure(failure -> origin.scope().watch(failure, receipt::isTakenAnywhere));
     return receipt;
   }
 

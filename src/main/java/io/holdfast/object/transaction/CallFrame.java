@@ -10,12 +10,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -45,8 +43,8 @@ public final class CallFrame implements Origin.Scope {
   private volatile Future<?> returned; // null until its method has
   volatile boolean wasDecidedAtReturn;
   private HoldfastException uncaught; // of one of its calls; null for none
-  private List<Throwable> failedCalls = List.of();
-  private List<Supplier<Throwable>> watched = List.of();
+  /** The failures that its code could catch, in their order, and whether it has received each. */
+  private Map<Throwable, BooleanSupplier> failedCalls = Map.of();
   volatile boolean hasCodeEnded;
   Value result;
   HoldfastException failure;
@@ -84,11 +82,11 @@ public final class CallFrame implements Origin.Scope {
   }
 
   @Override
-  public void watch(Supplier<Throwable> overlooked) {
+  public void watch(Throwable why, BooleanSupplier isReceived) {
     synchronized (transaction) {
-      if (!isOver && (expected > 0 || !failedCalls.isEmpty())) {
-        watched = watched.isEmpty() ? new ArrayList<>(2) : watched;
-        watched.add(overlooked);
+      BooleanSupplier others = failedCalls.get(why); // null if the call has stayed outside
+      if (others != null) {
+        failedCalls.put(why, () -> others.getAsBoolean() && isReceived.getAsBoolean());
       }
     }
   }
@@ -105,18 +103,18 @@ public final class CallFrame implements Origin.Scope {
     if (isTooLate) {
       failWith(why);
     } else {
-      failedCalls = failedCalls.isEmpty() ? new ArrayList<>(2) : failedCalls;
-      failedCalls.add(why);
+      failedCalls = failedCalls.isEmpty() ? new LinkedHashMap<>() : failedCalls;
+      failedCalls.putIfAbsent(why, () -> true); // a blocking call throws it, and has no Future to watch
     }
   }
 
   /** Its code and its calls have ended. It fails with the first failure that the code has not received. */
   void failIfOverlooked() {
-    if (!failedCalls.isEmpty()) {
-      Set<Throwable> failures = new HashSet<>(failedCalls);
-      watched.stream().map(Supplier::get).filter(failures::contains).findFirst().ifPresent(this::failWith);
-    }
-    watched = List.of();
+    failedCalls.forEach((why, isReceived) -> {
+      if (!isReceived.getAsBoolean()) {
+        failWith(why);
+      }
+    });
   }
 
   private void failWith(Throwable why) {

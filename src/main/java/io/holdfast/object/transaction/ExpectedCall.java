@@ -6,7 +6,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 
 /**
  * A call that a user's code has made through a proxy. The proxy may have to find its object first, and the code need
@@ -32,8 +32,8 @@ final class ExpectedCall implements Origin.Expected {
   }
 
   @Override
-  public void watch(Supplier<Throwable> overlooked) {
-    frame.watch(overlooked);
+  public void watch(Throwable failure, BooleanSupplier isReceived) {
+    frame.watch(failure, isReceived);
   }
 
   @Override
