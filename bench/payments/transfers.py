@@ -3,6 +3,7 @@
 
 bench/README.md has the method. The table goes to standard output, and each round to standard error.
 """
+import abc
 import argparse
 import contextlib
 import json
@@ -34,19 +35,19 @@ class Round(NamedTuple):
     processor_us: float  # of the servers, for each transfer
 
 
-class Bank:
+class Bank(abc.ABC):
     """Servers and their client."""
 
     def __init__(self, server: servers.Server, accounts: int) -> None:
         self.server, self.accounts, self._acknowledged = server, accounts, 0
 
+    @abc.abstractmethod
     def transfer(self, load: str, seconds: int, in_flight: int) -> tuple[int, float]:
         """Returns the number of transfers, and their rate."""
-        raise NotImplementedError
 
+    @abc.abstractmethod
     def books(self) -> tuple[int, int]:
         """The sum of the balances, and the number of transfers that the accounts have counted."""
-        raise NotImplementedError
 
     def round(self, load: str, seconds: int, in_flight: int = IN_FLIGHT) -> Round:
         before = self.server.processor_s()

@@ -612,7 +612,11 @@ public final class Turn {
     shownAs = null;
   }
 
-  /** As {@link #close}, when the journal has got the record with a transaction. @param record null for none */
+  /**
+   * As {@link #close}, when the journal has got the record with a transaction.
+   *
+   * @param record null for none
+   */
   public void closeWith(TurnRecord record, Future<Void> kept) {
     if (record != null) {
       forgetFacts();

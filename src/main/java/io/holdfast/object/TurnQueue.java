@@ -379,7 +379,11 @@ final class TurnQueue {
     return hasOutcome != null && hasOutcome.getAsBoolean();
   }
 
-  /** Holds all turns back for a transaction. @param call null to end that */
+  /**
+   * Holds all turns back for a transaction.
+   *
+   * @param call null to end that
+   */
   void reserve(Call call) {
     reserved = call;
     if (call != null) {

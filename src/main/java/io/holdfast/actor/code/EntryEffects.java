@@ -76,7 +76,11 @@ public final class EntryEffects {
     store = home.entries();
   }
 
-  /** Begins with the changes of the earlier calls of a transaction. @param earlier null if they have none */
+  /**
+   * Begins with the changes of the earlier calls of a transaction.
+   *
+   * @param earlier null if they have none
+   */
   synchronized void continueFrom(EntryEffects earlier, boolean wasDeleted) {
     isDeleted = wasDeleted;
     if (earlier != null) {

@@ -56,7 +56,11 @@ final class ActorDrafts implements Drafts {
     return drafts.stream().map(Draft::answer).filter(Objects::nonNull);
   }
 
-  /** A call has succeeded. @param change null if it has made none */
+  /**
+   * A call has succeeded.
+   *
+   * @param change null if it has made none
+   */
   void add(Call call, Change change) {
     InstanceReferences references = home.listeners() == null ? null : home.listeners().references;
     long firstEvent = references == null ? 0 : references.firstEventOfCall();

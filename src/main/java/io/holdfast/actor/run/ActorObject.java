@@ -203,7 +203,11 @@ final class ActorObject extends FactObject {
     return failure;
   }
 
-  /** Stores what follows from an operation that had no effect. @param keeping null unless its answer may be kept */
+  /**
+   * Stores what follows from an operation that had no effect.
+   *
+   * @param keeping null unless its answer may be kept
+   */
   private void failed(RunningOperation operation, KeyedCall keeping, HoldfastException failure) {
     if (keeping != null && KeyedCall.isKept(failure) && !operation.turn.leavesKeyFree(failure)) {
       new Commit(home, operation.call, null)

@@ -18,7 +18,11 @@ public interface AnswerStore {
   /** As {@code UserObject.replayOf}. Call it in the turn of the call's object. */
   Future<Optional<Replay>> find(Call call, OperationModel operation);
 
-  /** Adds the answer to the transaction of this outermost call. @param failure null for a success */
+  /**
+   * Adds the answer to the transaction of this outermost call.
+   *
+   * @param failure null for a success
+   */
   void keep(CallFrame outermost, Call call, OperationModel operation, Value result, HoldfastException failure);
 
   /** A call by which the host itself adds to the drafts of an object. */

@@ -139,7 +139,11 @@ public final class BatchRun {
             Optional.empty(), call.overload())).toList();
   }
 
-  /** The calls of a batch with these arguments. @throws BadArguments when they are malformed */
+  /**
+   * The calls of a batch with these arguments.
+   *
+   * @throws BadArguments when they are malformed
+   */
   @SuppressWarnings("unchecked") // what the declaration says
   public static List<BatchedCall> callsOf(Arguments arguments) {
     return (List<BatchedCall>) MODEL.bind(MODEL.input(arguments))[0];
@@ -150,7 +154,11 @@ public final class BatchRun {
     return MODEL.arguments(new Object[] {calls});
   }
 
-  /** The objects that these calls mean, by name. @throws BadArguments when they mean two of one name */
+  /**
+   * The objects that these calls mean, by name.
+   *
+   * @throws BadArguments when they mean two of one name
+   */
   public static List<CallTarget> targetsOf(List<BatchedCall> calls) {
     Map<String, CallTarget> targets = new TreeMap<>();
     for (BatchedCall call : calls) {

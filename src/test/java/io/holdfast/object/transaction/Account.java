@@ -16,7 +16,11 @@ import java.util.function.Function;
 
 /** An account that runs small scripts, as a key or as a durable object. */
 public class Account {
-  /** What the test gives all accounts. @param gates gives the Future that a step of this name waits for */
+  /**
+   * What the test gives all accounts.
+   *
+   * @param gates gives the Future that a step of this name waits for
+   */
   public record World(SharedObjects objects, Function<String, Future<?>> gates) {
   }
 
