@@ -5,7 +5,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,8 +34,15 @@ public record Origin(String object, long incarnation, long number, Origin before
      */
     Expected expect(Promise<Object> answer, ContextInternal context);
 
-    /** The Future of one of its calls has failed. The supplier tells whether the code has received that. */
-    void watch(Throwable failure, BooleanSupplier isReceived);
+    /**
+     * The Future of one of its calls has failed.
+     *
+     * @param overlooked gives what the operation must fail with in the end, or null if its code has received that
+     */
+    void watch(Throwable failure, Supplier<Throwable> overlooked);
+
+    /** Grows when the code makes a call, and when its outcome is decided. */
+    int steps();
 
     /** The method has returned this result, or this Future. */
     void returned(Object result);

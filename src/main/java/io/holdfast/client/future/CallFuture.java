@@ -3,6 +3,7 @@ package io.holdfast.client.future;
 import io.holdfast.error.HoldfastException;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Completable;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Context;
 import io.vertx.core.Expectation;
 import io.vertx.core.Future;
@@ -100,7 +101,15 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public void addListener(Completable<? super T> listener) {
-    takeReceipt();
+    if (receipt != null && listener instanceof CompositeFuture whole) {
+      addCounted(receipt.passTo(whole, listener));
+    } else {
+      takeReceipt();
+      addCounted(listener);
+    }
+  }
+
+  private void addCounted(Completable<? super T> listener) {
     super.addListener(listener);
     if (interest != null) {
       interest.listenerCame();
@@ -113,6 +122,12 @@ public class CallFuture<T> extends FutureImpl<T> {
   private void takeReceipt() {
     if (receipt != null) {
       receipt.isTaken = true;
+    }
+  }
+
+  private void readReceipt() {
+    if (receipt != null) {
+      receipt.isRead = true;
     }
   }
 
@@ -201,14 +216,14 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public boolean succeeded() {
-    takeReceipt();
+    readReceipt();
     polled();
     return super.succeeded();
   }
 
   @Override
   public boolean failed() {
-    takeReceipt();
+    readReceipt();
     polled();
     return super.failed();
   }
@@ -221,7 +236,7 @@ public class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public Throwable cause() {
-    takeReceipt();
+    readReceipt();
     polled();
     return super.cause();
   }
@@ -312,7 +327,8 @@ public class CallFuture<T> extends FutureImpl<T> {
   @Override
   public CompletionStage<T> toCompletionStage() {
     CallStage<T> stage = new CallStage<>(context, new Interest(context, interest, Interest.NO_CODE));
-    addListener(stage::settle);
+    stage.follow(receipt);
+    addCounted(stage::settle);
     return stage;
   }
 
@@ -354,7 +370,7 @@ public class CallFuture<T> extends FutureImpl<T> {
     ComposedFuture<T, U> next = new ComposedFuture<>(context, new Interest(context, interest, code),
         Objects.requireNonNull(onSuccess, "No null success mapper accepted"),
         Objects.requireNonNull(onFailure, "No null failure mapper accepted"));
-    next.receipt = receipt == null ? null : new Receipt(); // before its step may pass a failure to it
+    next.receipt = receipt == null ? null : receipt.another(null); // before its step may pass a failure to it
     addListener(next);
     return next;
   }

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A {@link CallFuture} as a CompletableFuture, and each stage that is derived from it. */
-final class CallStage<T> extends CompletableFuture<T> {
+final class CallStage<T> extends ReceiptStage<T> {
   private static final Backoff CHECKS = new Backoff(10, 20_000);
   /** About a minute in all. The checks keep the stage in memory, so they have to end. */
   private static final int MOST_CHECKS = 13;
@@ -47,7 +47,9 @@ final class CallStage<T> extends CompletableFuture<T> {
   public <U> CompletableFuture<U> newIncompleteFuture() {
     CallStage<U> prepared = (CallStage<U>) PREPARED.get();
     PREPARED.remove();
-    return prepared != null ? prepared : derive();
+    CallStage<U> next = prepared != null ? prepared : derive();
+    next.follow(receipt);
+    return next;
   }
 
   private <U> CallStage<U> derive() {

@@ -2,10 +2,6 @@ package io.holdfast.client.future;
 
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -13,12 +9,11 @@ import org.jetbrains.annotations.ApiStatus;
  * it. In a transaction, its steps still have their caller's context, so that their calls join, too.
  */
 @ApiStatus.Internal
-public final class ViewStage<T> extends CompletableFuture<T> {
-  private final Receipt receipt; // null outside a transaction
+public final class ViewStage<T> extends ReceiptStage<T> {
   private final ContextInternal caller = ContextInternal.current();
 
   public ViewStage(Future<?> answer) {
-    receipt = Receipt.of(answer);
+    follow(Receipt.of(answer));
   }
 
   /** Completes it; {@code failure} is null for a success. */
@@ -26,7 +21,6 @@ public final class ViewStage<T> extends CompletableFuture<T> {
     if (receipt == null) {
       end(result, failure);
     } else {
-      receipt.isTaken |= getNumberOfDependents() > 0;
       caller.dispatch(steps -> end(result, failure));
     }
   }
@@ -37,41 +31,5 @@ public final class ViewStage<T> extends CompletableFuture<T> {
     } else {
       completeExceptionally(failure);
     }
-  }
-
-  private void take() {
-    if (receipt != null) {
-      receipt.isTaken = true;
-    }
-  }
-
-  @Override
-  public <U> CompletableFuture<U> newIncompleteFuture() {
-    take();
-    return new CompletableFuture<>();
-  }
-
-  @Override
-  public CompletableFuture<T> toCompletableFuture() {
-    take();
-    return this;
-  }
-
-  @Override
-  public T join() {
-    take();
-    return super.join();
-  }
-
-  @Override
-  public T get() throws InterruptedException, ExecutionException {
-    take();
-    return super.get();
-  }
-
-  @Override
-  public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-    take();
-    return super.get(timeout, unit);
   }
 }

@@ -12,8 +12,9 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -39,12 +40,13 @@ public final class CallFrame implements Origin.Scope {
   ArrayDeque<InnerCall> queued; // null before its first call
   InnerCall active; // null for none
   int expected; // calls that its code has made, and that have neither their answer nor gone outside
+  volatile int made; // all calls of its code
 
   private volatile Future<?> returned; // null until its method has
   volatile boolean wasDecidedAtReturn;
   private HoldfastException uncaught; // of one of its calls; null for none
-  /** The failures that its code could catch, in their order, and whether it has received each. */
-  private Map<Throwable, BooleanSupplier> failedCalls = Map.of();
+  /** The failures that its code could catch, in their order, as in {@link #watch}. */
+  private Map<Throwable, Supplier<Throwable>> failedCalls = Map.of();
   volatile boolean hasCodeEnded;
   Value result;
   HoldfastException failure;
@@ -82,13 +84,18 @@ public final class CallFrame implements Origin.Scope {
   }
 
   @Override
-  public void watch(Throwable why, BooleanSupplier isReceived) {
+  public void watch(Throwable why, Supplier<Throwable> overlooked) {
     synchronized (transaction) {
-      BooleanSupplier others = failedCalls.get(why); // null if the call has stayed outside
+      Supplier<Throwable> others = failedCalls.get(why); // null if the call has stayed outside
       if (others != null) {
-        failedCalls.put(why, () -> others.getAsBoolean() && isReceived.getAsBoolean());
+        failedCalls.put(why, () -> others.get() instanceof Throwable first ? first : overlooked.get());
       }
     }
+  }
+
+  @Override
+  public int steps() {
+    return made + (progress() == Progress.DECIDED ? 1 : 0);
   }
 
   @Override
@@ -104,17 +111,13 @@ public final class CallFrame implements Origin.Scope {
       failWith(why);
     } else {
       failedCalls = failedCalls.isEmpty() ? new LinkedHashMap<>() : failedCalls;
-      failedCalls.putIfAbsent(why, () -> true); // a blocking call throws it, and has no Future to watch
+      failedCalls.putIfAbsent(why, () -> null); // a blocking call throws it, and has no Future to watch
     }
   }
 
   /** Its code and its calls have ended. It fails with the first failure that the code has not received. */
   void failIfOverlooked() {
-    failedCalls.forEach((why, isReceived) -> {
-      if (!isReceived.getAsBoolean()) {
-        failWith(why);
-      }
-    });
+    failedCalls.values().stream().map(Supplier::get).filter(Objects::nonNull).findFirst().ifPresent(this::failWith);
   }
 
   private void failWith(Throwable why) {

@@ -6,7 +6,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * A call that a user's code has made through a proxy. The proxy may have to find its object first, and the code need
@@ -32,8 +32,13 @@ final class ExpectedCall implements Origin.Expected {
   }
 
   @Override
-  public void watch(Throwable failure, BooleanSupplier isReceived) {
-    frame.watch(failure, isReceived);
+  public void watch(Throwable failure, Supplier<Throwable> overlooked) {
+    frame.watch(failure, overlooked);
+  }
+
+  @Override
+  public int steps() {
+    return frame.steps();
   }
 
   @Override

@@ -104,6 +104,7 @@ public final class Transaction {
       return false;
     }
     caller.expected++;
+    caller.made++;
     return true;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.value.Value;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -90,6 +91,30 @@ class OverlookedFailureTest {
     IN_BATCH(false, wallet -> wallet.inBatch(-5)),
     STAGE(false, wallet -> wallet.stage(-5)),
     OF_BLOCKING_VIEW(false, wallet -> wallet.ofBlockingView(-5)),
+    ALL(false, wallet -> Future.all(wallet.add(0), wallet.add(-5))),
+    ALL_ON_SUCCESS(false, wallet -> Future.all(wallet.add(-5), wallet.add(0)).onSuccess(both -> { })),
+    ALL_IN_ALL(false, wallet -> Future.all(Future.all(wallet.add(-5), wallet.add(0)), wallet.add(0))),
+    JOIN(false, wallet -> Future.join(wallet.add(-5), wallet.add(0)).mapEmpty()),
+    ANY(false, wallet -> Future.any(wallet.add(-5), wallet.add(-6))),
+    STAGE_APPLIED(false, wallet -> wallet.stage(-5).thenApply(left -> left + 1).thenAccept(left -> { })),
+    STAGE_IN_A_STEP(false, wallet -> wallet.stage(0).thenCompose(left -> wallet.stage(-5))),
+    STAGE_COMBINED(false, wallet -> wallet.stage(0).thenCombine(wallet.stage(-5), Long::sum)),
+    STAGES(false, wallet -> CompletableFuture.allOf(wallet.stage(0), wallet.stage(-5))),
+    TO_STAGE(false, wallet -> wallet.add(-5).toCompletionStage().toCompletableFuture().thenApply(left -> left + 1)),
+    TO_STAGE_IN_A_STEP(false, wallet -> wallet.add(0).toCompletionStage()
+        .thenCompose(left -> wallet.add(-5).toCompletionStage())),
+    ANY_OTHER(true, wallet -> Future.any(wallet.add(-5), wallet.add(0))),
+    RECOVERED_PART(true, wallet -> Future.all(wallet.add(-5).otherwise(0L), wallet.add(0))),
+    RECOVERED_ALL(true, wallet -> Future.all(wallet.add(-5), wallet.add(-6)).recover(why -> wallet.add(0).mapEmpty())),
+    INSPECTED_JOIN(true, wallet -> {
+      CompositeFuture both = Future.join(wallet.add(-5), wallet.add(0));
+      return both.onComplete(ended -> both.causes());
+    }),
+    RECOVERED_STAGE_STEP(true, wallet -> wallet.stage(0).thenCompose(left -> wallet.stage(-5)).thenApply(left -> left)
+        .handle((left, why) -> 0L)),
+    STAGE_WHEN_COMPLETE(true, wallet -> wallet.stage(-5).whenComplete((left, why) -> { })),
+    RECOVERED_TO_STAGE(true, wallet -> wallet.add(0).toCompletionStage()
+        .thenCompose(left -> wallet.add(-5).toCompletionStage()).exceptionally(why -> 0L)),
     OTHERWISE(true, wallet -> wallet.add(-5).otherwise(0L)),
     ON_FAILURE(true, wallet -> wallet.add(-5).map(left -> left + 1).onFailure(why -> { })),
     RECOVERED_STEP(true, wallet -> wallet.add(0).compose(left -> wallet.add(-5)).recover(why -> wallet.add(0))),
@@ -119,6 +144,16 @@ class OverlookedFailureTest {
     /** Quick answers could otherwise decide the method before it returns, and before any callback has run. */
     private static Future<Long> later(long cents) {
       return Future.future(next -> Vertx.currentContext().runOnContext(now -> next.complete(cents)));
+    }
+
+    public Future<String> together() {
+      return Future.all(new Views("wallet/empty").add(-5), new Views("wallet/with-all").add(5)).map("paid")
+          .otherwise("caught");
+    }
+
+    public CompletableFuture<String> stagesTogether() {
+      CompletableFuture<String> debit = new Views("wallet/empty").stage(-5).handle((left, why) -> "caught");
+      return CompletableFuture.allOf(debit, new Views("wallet/with-all-of").stage(5)).thenCompose(both -> debit);
     }
 
     public CompletableFuture<Long> inStages(boolean fails) {
@@ -154,6 +189,19 @@ class OverlookedFailureTest {
       assertThat(failureOf(paid)).hasMessageContaining("short");
     }
     assertThat(cents("to-" + debit)).isEqualTo(debit.isReceived ? 5 : 0);
+  }
+
+  @Test
+  void aMethodCanCatchTheFailureOfCombinedCallsInItsResult() {
+    assertThat(await(bank.objects.call("order/3", "together"))).isEqualTo(Value.of("caught"));
+    assertThat(await(bank.objects.call("order/3", "stages_together"))).isEqualTo(Value.of("caught"));
+    assertThat(List.of(cents("with-all"), cents("with-all-of"))).containsOnly(5L);
+  }
+
+  @Test
+  void theErrorSaysHowToCatchAFailureThatWasCombined() {
+    assertThat(failureOf(bank.objects.call("order/4", "pay", Debit.ALL)))
+        .hasMessageContainingAll("short", "Future.all", "recover");
   }
 
   @Test
