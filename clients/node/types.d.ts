@@ -2181,6 +2181,9 @@ export interface Host {
       unknown[] })[]; reminders: readonly ({ name: string; before: { at_ms: Integer; every_ms: Integer; op: string;
       args: unknown } | null; after: { at_ms: Integer; every_ms: Integer; op: string; args: unknown } | null })[]; keys:
       object; outcomes: readonly ({ object: string; op: string; args: unknown })[] }): Promise<number>;
+
+  /** As undo_actor for each of these actors, by their names, in one transaction: all go back, or none. */
+  undoActors(undos: object): Promise<void>;
 }
 
 /**

@@ -454,6 +454,7 @@ exports.TYPES = {
     try_migration: 'actor version after',
     types: '',
     undo_actor: 'actor undo',
+    undo_actors: 'undos',
   },
 };
 

@@ -420,6 +420,10 @@ class HostOperations(Proxy):
         reminders and idempotency keys."""
         return self._call("undo_actor", actor, undo)
 
+    def undo_actors(self, undos: Dict[Any, Any]) -> Answer[None]:
+        """As undo_actor for each of these actors, by their names, in one transaction: all go back, or none."""
+        return self._call("undo_actors", undos)
+
 
 class ArrayOperations(ObjectOperations):
     """Numbers or characters of one type, stored side by side as in Python's array.array. Option: typecode, one of b B u

@@ -32,6 +32,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The operations of the host itself. On the wire they are calls on the object with the empty name. */
@@ -397,6 +398,9 @@ public interface HostOperations {
   @Operation("One turn of 'holdfast revert'. As revert_actor, and with its permissions, but it also changes single "
       + "fields, reminders and idempotency keys.")
   Future<Long> undoActor(String actor, ActorUndo undo);
+
+  @Operation("As undo_actor for each of these actors, by their names, in one transaction: all go back, or none.")
+  Future<Void> undoActors(Map<String, ActorUndo> undos);
 
   @Operation("Lets the calls of an actor wait for at most so long, up to a minute, except undo_actor; 0 lets them go "
       + "on. Returns when the calls before it have run. A user needs the permissions of revert_actor.")

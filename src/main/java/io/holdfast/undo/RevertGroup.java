@@ -19,7 +19,7 @@ import java.util.Set;
  * One whose changes add up to nothing is a member too, because it may have passed on what it got.
  */
 final class RevertGroup {
-  /** So many can be held, and read in one history. */
+  /** So many can be read in one history, and changed in one transaction. */
   private static final int MOST_MEMBERS = HistoryQuery.MOST_PATTERNS;
 
   final List<ActorPlan> members = new ArrayList<>();
@@ -91,6 +91,8 @@ final class RevertGroup {
           .flatMap(share -> refusal(share, undone.getOrDefault(share.key(), Set.of())).stream()).findFirst())
           .or(() -> Optional.of("a revert takes at most " + MOST_MEMBERS + " connected actors; choose a later time, or "
               + "restore a backup").filter(any -> members.size() > MOST_MEMBERS))
+          .or(() -> Optional.of("it goes back only with its partners, but its revert does not fit into one turn; "
+              + "choose a later time, or restore a backup").filter(any -> plan.isNeeded() && plan.turns().size() > 1))
           .ifPresent(why -> own.put(plan, why));
     }
     Map<ActorPlan, String> all = new LinkedHashMap<>();

@@ -4,26 +4,27 @@ import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorUndo;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Carries out a {@link RevertPlan}. The host refuses the turn of an actor that has changed meanwhile. Then this reads
- * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. The calls of
- * a {@link RevertGroup} wait from the start, so that none of its turns is refused after another has run. Blocks.
+ * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. A
+ * {@link RevertGroup} goes back in one transaction, so the host refuses all of its turns or none. Blocks.
  */
 @ApiStatus.Internal
 public final class RevertRun {
@@ -79,104 +80,61 @@ public final class RevertRun {
       }
     }
     stale.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
-    List<RevertGroup> some = new ArrayList<>();
-    for (RevertGroup group : plan.groups) {
-      if (some.stream().mapToInt(each -> each.members.size()).sum() + group.members.size() > HELD_AT_ONCE) {
-        applyGroups(some);
-        some.clear();
-      }
-      some.add(group);
-    }
-    applyGroups(some);
+    applyGroups(plan.groups);
     return reverted.size();
   }
 
   private void applyGroups(List<RevertGroup> groups) {
     List<RevertGroup> open = groups;
     for (int round = 0; round < ROUNDS && !open.isEmpty(); round++) {
+      HostRetries.forEach(open, group -> attempt(plannedOf(group)));
+      open = open.stream().filter(group -> group.members.stream().anyMatch(stale::contains)).toList();
       List<ActorPlan> members = open.stream().flatMap(group -> group.members.stream()).toList();
       members.forEach(stale::remove);
+      Map<ActorPlan, Long> known = indexesOf(members);
       try {
-        Map<ActorPlan, String> unheld = holdAll(members);
-        if (unheld != null) {
-          plan.catchUp(members);
-          open = open.stream().filter(group -> mayGoOn(group, unheld)).toList();
-          HostRetries.forEach(open.stream().flatMap(group -> pendingOf(group).stream()).toList(), this::attempt);
-          open = open.stream().filter(group -> group.members.stream().anyMatch(stale::contains)).toList();
-        }
+        members.stream().gather(Gatherers.windowFixed(HistoryQuery.MOST_PATTERNS)).forEach(plan::catchUp);
       } catch (HoldfastException why) {
-        open.forEach(group -> giveUp(group, why.getMessage(), failed));
-        open = List.of();
-      } finally {
-        HostRetries.forEach(members, actor -> hold(actor, 0));
+        open.forEach(group -> giveUp(plannedOf(group), why.getMessage(), failed));
+        return;
       }
+      open = open.stream().filter(group -> mayTryAgain(group, known)).toList();
     }
-    open.forEach(group -> giveUp(group, HAS_CHANGED, plan.skipped));
-    groups.forEach(this::tellOfHalf);
+    open.forEach(group -> giveUp(plannedOf(group), HAS_CHANGED, plan.skipped));
   }
 
-  /**
-   * A transaction that has one of them and waits for another delays the answer until that hold ends. So the first hold
-   * is short, and counts only if it was answered in time.
-   *
-   * @return why some cannot be held, as when the user may not revert them; null if they were not at rest in time
-   */
-  private Map<ActorPlan, String> holdAll(List<ActorPlan> members) {
-    Map<ActorPlan, String> unheld = new ConcurrentHashMap<>();
-    long shortMs = SHORTEST_HOLD_MS / 2 + members.size();
-    long beganMs = plan.clock.getAsLong();
-    for (long ms : List.of(shortMs, LONGEST_HOLD_MS)) {
-      if (plan.clock.getAsLong() - beganMs > shortMs * 3 / 4) {
-        return null;
-      }
-      HostRetries.forEach(members, actor -> plan.retries.read(() -> plan.host.holdActor(actor.actor, ms))
-          .onFailure(why -> unheld.put(actor, why.getMessage())).otherwiseEmpty());
-    }
-    return unheld;
+  private List<ActorPlan> plannedOf(RevertGroup group) {
+    return group.members.stream().filter(shown::containsKey).toList();
   }
 
-  private List<ActorPlan> pendingOf(RevertGroup group) {
-    return group.members.stream().filter(actor -> shown.containsKey(actor) && !reverted.contains(actor)
-        && !failed.containsKey(actor.actor)).toList();
-  }
-
-  /** Decides for all of them, while their calls wait. */
-  private boolean mayGoOn(RevertGroup group, Map<ActorPlan, String> unheld) {
-    pendingOf(group).stream().filter(actor -> uncertain.containsKey(actor) && !actor.isNeeded())
-        .forEach(actor -> uncertain.remove(actor).run());
-    List<ActorPlan> pending = pendingOf(group);
-    Optional<String> refusal = group.members.stream().map(unheld::get).filter(Objects::nonNull).findFirst();
-    if (refusal.isPresent()) {
-      giveUp(group, "it goes back only with the partners of its transactions: " + refusal.get(), failed);
-    } else if (!group.needed().equals(pending) || !group.refusals().isEmpty()
-        || !takesUnseenChanges && pending.stream().anyMatch(actor -> actor.number != shown.get(actor).number)) {
-      giveUp(group, HAS_CHANGED, plan.skipped);
-    } else {
+  private boolean mayTryAgain(RevertGroup group, Map<ActorPlan, Long> known) {
+    List<ActorPlan> planned = plannedOf(group);
+    if (planned.stream().allMatch(this::hasRunUnanswered)) {
+      planned.forEach(actor -> uncertain.remove(actor).run());
+    } else if (!group.needed().equals(planned) || !group.refusals().isEmpty()
+        || !takesUnseenChanges && planned.stream().anyMatch(actor -> actor.number != shown.get(actor).number)) {
+      giveUp(planned, HAS_CHANGED, plan.skipped);
+    } else { // if the log does not explain the refusal, the host has removed a deleted member
+      boolean isUnexplained = planned.stream()
+          .allMatch(actor -> actor.index == known.get(actor) && !uncertain.containsKey(actor));
+      planned.forEach(actor -> actor.hasUnknownTurns = isUnexplained && actor.number == 0);
       return true;
     }
     return false;
   }
 
-  private void giveUp(RevertGroup group, String why, Map<String, String> reasons) {
-    pendingOf(group).forEach(actor -> giveUp(actor, why, reasons));
+  private static Map<ActorPlan, Long> indexesOf(List<ActorPlan> actors) {
+    return actors.stream().collect(Collectors.toMap(actor -> actor, actor -> actor.index));
   }
 
-  /** A class may refuse the earlier state of one member, after the others have gone back. */
-  private void tellOfHalf(RevertGroup group) {
-    List<String> done = group.members.stream().filter(reverted::contains).map(actor -> actor.actor).toList();
-    for (ActorPlan actor : done.isEmpty() ? List.<ActorPlan>of() : group.members) {
-      String why = failed.getOrDefault(actor.actor, plan.skipped.remove(actor.actor));
-      if (why != null) {
-        failed.put(actor.actor, why + ". Its transactions are only half taken back, because "
-            + TurnText.some(done, done.size()) + " went back; remove the cause, and repeat the command");
-      }
-    }
+  private boolean hasRunUnanswered(ActorPlan actor) {
+    return uncertain.containsKey(actor) && actor.repairs > shown.get(actor).repairs;
   }
 
   private void retry(List<ActorPlan> actors, boolean holds) {
     List<ActorPlan> held = holds ? actors : List.of();
     HostRetries.forEach(held, actor -> hold(actor, Math.min(LONGEST_HOLD_MS, SHORTEST_HOLD_MS + 3 * readingMs)));
-    Map<ActorPlan, Long> known = actors.stream().collect(Collectors.toMap(actor -> actor, actor -> actor.index));
+    Map<ActorPlan, Long> known = indexesOf(actors);
     actors.forEach(stale::remove);
     long beganMs = plan.clock.getAsLong();
     try {
@@ -197,7 +155,7 @@ public final class RevertRun {
   }
 
   private Future<?> decideAnew(ActorPlan actor, boolean hasNews) {
-    if (uncertain.containsKey(actor) && actor.repairs > shown.get(actor).repairs) {
+    if (hasRunUnanswered(actor)) {
       uncertain.remove(actor).run();
     } else if (!hasNews && actor.hasUnknownTurns
         || !takesUnseenChanges && actor.number != shown.get(actor).number && actor.isNeeded()) {
@@ -218,11 +176,23 @@ public final class RevertRun {
     return Future.succeededFuture();
   }
 
-  private Future<?> attempt(ActorPlan actor) {
+  private void tellProgress() {
     if (plan.clock.getAsLong() - toldMs > PROGRESS_EVERY_MS) {
       toldMs = plan.clock.getAsLong();
       plan.notes.accept(reverted.size() + " of " + shown.size() + " actors");
     }
+  }
+
+  private Future<?> attempt(List<ActorPlan> together) {
+    tellProgress();
+    Map<ActorPlan, ActorUndo> turns = together.stream()
+        .collect(Collectors.toMap(actor -> actor, actor -> actor.turns().getFirst()));
+    return send(turns, plan.host::undoActors)
+        .andThen(done -> together.forEach(actor -> note(actor, done.cause()))).otherwiseEmpty();
+  }
+
+  private Future<?> attempt(ActorPlan actor) {
+    tellProgress();
     List<ActorUndo> turns = actor.turns();
     Future<Long> number = turns.size() == 1 ? send(actor, turns.get(0))
         : hold(actor, LONGEST_HOLD_MS).compose(held -> send(actor, turns.get(0)));
@@ -233,33 +203,45 @@ public final class RevertRun {
       });
     }
     return number.transform(done -> {
-      if (done.succeeded()) {
-        successOf(actor).run();
-      } else if (done.cause() instanceof Unknown) {
-        uncertain.put(actor, successOf(actor));
-        stale.add(actor);
-      } else if (done.cause() instanceof StaleToken) {
-        stale.add(actor);
-      } else {
-        giveUp(actor, done.cause().getMessage(), failed);
-      }
+      note(actor, done.cause());
       return turns.size() == 1 ? Future.succeededFuture() : hold(actor, 0);
     });
   }
 
-  private Future<Long> send(ActorPlan actor, ActorUndo turn) {
-    return plan.retries.insist(() -> plan.host.undoActor(actor.actor, turn)
-        .recover(why -> why instanceof Denied ? sendWithoutCalls(actor, turn, why) : Future.failedFuture(why)));
+  /** @param failure null for a success */
+  private void note(ActorPlan actor, Throwable failure) {
+    switch (failure) {
+      case null -> successOf(actor).run();
+      case Unknown _ -> {
+        uncertain.put(actor, successOf(actor));
+        stale.add(actor);
+      }
+      case StaleToken _ -> stale.add(actor);
+      default -> giveUp(actor, actor.shares.isEmpty() ? failure.getMessage()
+          : "it goes back only with the partners of its transactions: " + failure.getMessage()
+              + (failure instanceof TooLarge ? ". To revert less, choose a later time" : ""), failed);
+    }
   }
 
-  /** The permission to revert is enough for all but the calls. */
-  private Future<Long> sendWithoutCalls(ActorPlan actor, ActorUndo turn, Throwable denial) {
-    if (plan.choice.safe() || !plan.choice.isReset() || turn.calledOperations().findAny().isEmpty()) {
-      return Future.failedFuture(denial);
-    }
-    actor.fallsShort("no reminder was set, and no outcome sent: " + denial.getMessage() + ". A user who may call that "
-        + "can restore the reminders with --only 'reminder:*'");
-    return plan.host.undoActor(actor.actor, turn.withoutCalls());
+  private Future<Long> send(ActorPlan actor, ActorUndo turn) {
+    return send(Map.of(actor, turn), one -> plan.host.undoActor(actor.actor, one.get(actor.actor)));
+  }
+
+  /** The permission to revert is enough for all but the calls, so a forced reset may leave those out. */
+  private <T> Future<T> send(Map<ActorPlan, ActorUndo> turns, Function<Map<String, ActorUndo>, Future<T>> call) {
+    Map<String, ActorUndo> byName = new TreeMap<>();
+    turns.forEach((actor, turn) -> byName.put(actor.actor, turn));
+    return plan.retries.insist(() -> call.apply(byName).recover(why -> {
+      List<ActorPlan> calling = turns.keySet().stream()
+          .filter(actor -> byName.get(actor.actor).calledOperations().findAny().isPresent()).toList();
+      if (!(why instanceof Denied) || plan.choice.safe() || !plan.choice.isReset() || calling.isEmpty()) {
+        return Future.failedFuture(why);
+      }
+      calling.forEach(actor -> actor.fallsShort("no reminder was set, and no outcome sent: " + why.getMessage()
+          + ". A user who may call that can restore the reminders with --only 'reminder:*'"));
+      byName.replaceAll((_, turn) -> turn.withoutCalls());
+      return call.apply(byName);
+    }));
   }
 
   /** Returns what notes the present plan of the actor as done. */
@@ -275,6 +257,10 @@ public final class RevertRun {
         notWhole.put(actor.actor, shortfalls);
       }
     };
+  }
+
+  private void giveUp(List<ActorPlan> actors, String why, Map<String, String> reasons) {
+    actors.forEach(actor -> giveUp(actor, why, reasons));
   }
 
   private void giveUp(ActorPlan actor, String why, Map<String, String> reasons) {

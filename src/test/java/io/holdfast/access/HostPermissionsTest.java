@@ -44,6 +44,8 @@ class HostPermissionsTest extends HostPerClass {
        "every_ms": 0, "paused": false, "state": null, "where": [], "reader": {"versions": [1]}, "states": [],
        "arguments": [], "calls": [{"object": "order/1", "op": "pay", "args": []}],
        "convert_states.states": [{"actor": "order/1", "key": "1", "number": 1, "version": 1, "state": {}}],
+       "undos": {"order/1": {"number": 1, "deletes": false, "fields": [], "entries": [], "reminders": [], "keys": {},
+         "outcomes": [{"object": "order/1", "op": "facts", "args": []}]}},
        "undo": {"number": 1, "deletes": false, "fields": [], "entries": [], "reminders": [], "keys": {},
          "outcomes": [{"object": "order/1", "op": "facts", "args": []}]}}""");
 

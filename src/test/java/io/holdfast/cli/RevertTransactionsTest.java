@@ -1,41 +1,58 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.host.routing.AuditLog;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.BatchedCall;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateForm;
+import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorUndo;
+import io.holdfast.overview.PastTurn;
 import io.holdfast.undo.ActorPlan;
 import io.holdfast.undo.HostRetries;
 import io.holdfast.undo.RevertChoice;
 import io.holdfast.undo.RevertPlan;
 import io.holdfast.undo.RevertRun;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history names the partners of a transaction, and a revert takes back all of it or nothing. */
 @Timeout(120)
@@ -46,6 +63,7 @@ class RevertTransactionsTest {
   @Closing
   private AnasHost host;
   private SharedObjects objects;
+  private SharedObjects inside;
   private String time;
 
   @SharedType("account")
@@ -56,6 +74,8 @@ class RevertTransactionsTest {
 
     Future<Void> payOut(long amount);
 
+    Future<Void> note(String text);
+
     Future<Long> cents();
   }
 
@@ -63,6 +83,7 @@ class RevertTransactionsTest {
     private final transient SharedObjects objects;
     private long cents;
     private int transfers;
+    private String note = "";
 
     Account(SharedObjects objects) {
       this.objects = objects;
@@ -76,6 +97,10 @@ class RevertTransactionsTest {
       cents -= amount;
       transfers++;
       return objects.actor(AccountView.class, to).deposit(amount);
+    }
+
+    public void note(String text) {
+      note = text;
     }
 
     public Future<Void> payOut(long amount) {
@@ -95,7 +120,7 @@ class RevertTransactionsTest {
         DiskJournal.Surroundings.of(files, Runnable::run, no -> { }))),
         new Permission(List.of(new NamePattern("account/a")), List.of(), List.of("facts", "revert_actor")),
         new Permission(List.of(new NamePattern("account/c")), List.of(), List.of("facts")));
-    SharedObjects inside = SharedObjects.connect(host.vertx()).await();
+    inside = SharedObjects.connect(host.vertx()).await();
     host.vertx().deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(inside))).await();
     objects = host.connect("web");
     Stream.of("a", "b", "c").forEach(key -> account(key).deposit(100).await());
@@ -112,7 +137,7 @@ class RevertTransactionsTest {
 
   private static String output(int code, Ended ended) {
     assertThat(ended.code()).as("%s", ended).isEqualTo(code);
-    return String.join("\n", ended.out());
+    return ended.text();
   }
 
   private String revert(int code, String arguments) throws Exception {
@@ -154,8 +179,12 @@ class RevertTransactionsTest {
   }
 
   private static BatchedCall deposit(String key, long amount) {
-    return new BatchedCall("account/" + key, "deposit", Value.list(Value.of(amount)), Optional.empty(),
-        Optional.empty(), Optional.empty());
+    return call(key, "deposit", Value.of(amount));
+  }
+
+  private static BatchedCall call(String key, String operation, Value... arguments) {
+    return new BatchedCall("account/" + key, operation, Value.list(arguments), Optional.empty(), Optional.empty(),
+        Optional.empty());
   }
 
   @Test
@@ -261,18 +290,187 @@ class RevertTransactionsTest {
     assertThat(balances()).containsExactly(70L, 100L, 130L);
   }
 
+  /** Its class can be told to refuse the state that all accounts begin with. */
+  public static class Purse implements StateForm<Purse.Content> {
+    private final transient SharedObjects objects;
+    private final transient BooleanSupplier refuses;
+    private long cents;
+
+    public record Content(long cents) {
+    }
+
+    Purse(SharedObjects objects, BooleanSupplier refuses) {
+      this.objects = objects;
+      this.refuses = refuses;
+    }
+
+    public void deposit(long amount) {
+      cents += amount;
+    }
+
+    public Future<Value> transfer(String to, long amount) {
+      cents -= amount;
+      return objects.call(to, "deposit", amount);
+    }
+
+    public long cents() {
+      return cents;
+    }
+
+    @Override
+    public Content state() {
+      return new Content(cents);
+    }
+
+    @Override
+    public void restore(Content state) {
+      if (state.cents == 100 && refuses.getAsBoolean()) {
+        throw new IllegalArgumentException("100 is no longer allowed");
+      }
+      cents = state.cents;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  void nothingGoesBackIfOneClassRefusesItsEarlierState(String refusing) throws Exception {
+    AtomicBoolean refuses = new AtomicBoolean();
+    host.vertx().deployVerticle(SharedVerticle.perKey("purse", Purse.class,
+        key -> new Purse(inside, () -> refuses.get() && key.equals(refusing)))).await();
+    List<String> purses = List.of("purse/a", "purse/b");
+    purses.forEach(name -> objects.call(name, "deposit", 100).await());
+    time = HistoryCommandTest.now();
+    objects.call("purse/a", "transfer", "purse/b", 30).await();
+
+    refuses.set(true);
+    String said = revert(1, "purse/");
+    assertThat(purses).map(name -> objects.call(name, "cents").await()).containsExactly(Value.of(70), Value.of(130));
+    assertThat(said).contains("purse/a has failed", "purse/b has failed", "'purse/" + refusing + "' was not changed",
+        "100 is no longer allowed");
+    refuses.set(false);
+    revert(0, "purse/");
+    assertThat(purses).map(name -> objects.call(name, "cents").await()).containsOnly(Value.of(100));
+  }
+
+  /** Connects so many new accounts with the account a, and returns the keys of all. */
+  private List<String> spread(int accounts) {
+    List<String> keys = IntStream.range(0, accounts).mapToObj(number -> "n" + number).toList();
+    Future.all(keys.stream().map(key -> account("a").transfer(key, 1)).toList()).await();
+    return Stream.concat(Stream.of("a"), keys.stream()).toList();
+  }
+
+  private long total(List<String> keys) {
+    return objects.host().batch(keys.stream().map(key -> call(key, "cents")).toList()).await().stream()
+        .mapToLong(cents -> ((IntValue) cents).value()).sum();
+  }
+
   @Test
-  void aRevertThatWasCutOffSaysSoAndARepeatFinishesIt() throws Exception {
+  void aReaderWhoSumsTheAccountsNeverSeesHalfOfTheRevert() throws Exception {
+    // The reader begins at an account that does not change, and goes against the order of the revert.
+    List<String> keys = Stream.concat(Stream.of("0"), spread(100).stream().sorted(Comparator.reverseOrder())).toList();
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      var reverting = thread.submit(() -> revert(0, "account/"));
+      while (!reverting.isDone()) {
+        assertThat(total(keys)).isEqualTo(100);
+      }
+      assertThat(reverting.get()).contains("Reverted 101 of 101 actors.");
+    }
+    assertThat(balances()).containsOnly(100L);
+  }
+
+  @Test
+  void theRevertIsOneRecordOfAnOperatorAndCanItselfBeRevertedOnlyAsAWhole() throws Exception {
     account("a").transfer("b", 30).await();
-    HostOperations refusing = (HostOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
-        new Class<?>[] {HostOperations.class}, (proxy, method, arguments) ->
-            method.getName().equals("undoActor") && arguments[0].equals("account/b")
-                ? Future.failedFuture(new BadArguments("it does not fit")) : method.invoke(objects.host(), arguments));
-    RevertPlan plan = planAt(refusing);
-    RevertRun run = new RevertRun(plan, true);
-    run.apply(plan.make(null));
-    assertThat(run.failed.get("account/b")).contains("it does not fit", "half taken back, because account/a went back");
-    revert(0, "account/ --changed-by transfer --before-first");
-    assertThat(balances()).containsExactly(100L, 100L, 100L);
+    String beforeRevert = HistoryCommandTest.now();
+    try (LogLines audit = new LogLines(AuditLog.LOGGER).withInfo()) {
+      revert(0, "account/");
+      List<PastTurn> turns = objects.host().actorTurns(List.of("account/*"), Instant.parse(beforeRevert).toEpochMilli(),
+          "", 10, false, false).await().turns();
+      assertThat(turns).hasSize(2).extracting(turn -> List.of(turn.index(), turn.change().timeMs(),
+          turn.change().operation(), turn.change().by().kind()))
+          .containsOnly(List.of(turns.getFirst().index(), turns.getFirst().change().timeMs(), "revert_actor",
+              "operator"));
+      assertThat(output(0, host.run("history account/b"))).contains("cents 130 -> 100; together with account/a");
+      assertThat(String.join("\n", audit.messages()))
+          .contains("called revert_actor on 'account/a'", "called revert_actor on 'account/b'");
+    }
+    time = beforeRevert;
+    assertThat(revert(1, "account/a")).contains("is one transaction with account/b");
+    revert(0, "account/");
+    assertThat(balances()).containsExactly(70L, 130L, 100L);
+  }
+
+  @Test
+  void moreActorsThanABatchOfAClientTakesGoBackTogether() throws Exception {
+    spread(1_001);
+    assertThat(revert(0, "account/")).contains("Reverted 1002 of 1002 actors.");
+    assertThat(balances()).containsOnly(100L);
+    assertThat(account("n1000").cents().await()).isZero();
+  }
+
+  @Test
+  void aMemberThatNeedsSeveralTurnsKeepsAllAsTheyAre() throws Exception {
+    Future.all(IntStream.rangeClosed(0, ActorUndo.MOST_KEYS)
+        .mapToObj(number -> objects.idempotent(account("a"), "order " + number).transfer("b", 1)).toList()).await();
+    assertThat(revert(1, "account/ --force")).contains("account/a is skipped", "account/b is skipped",
+        "does not fit into one turn", "choose a later time");
+    assertThat(balances()).containsExactly(-1901L, 2101L, 100L);
+  }
+
+  @Test
+  void aGroupThatIsTooLargeForOneCallStaysAsItIs() throws Exception {
+    List<String> keys = IntStream.range(0, 30).mapToObj(number -> "large" + number).toList();
+    keys.forEach(key -> account(key).note("x".repeat(600_000)).await());
+    time = HistoryCommandTest.now();
+    keys.forEach(key -> account(key).note("").compose(noted -> account("a").transfer(key, 1)).await());
+    assertThat(revert(1, "account/")).contains("account/a has failed", "16777216", "choose a later time");
+    assertThat(balances()).containsExactly(70L, 100L, 100L);
+    assertThat(total(keys)).isEqualTo(30);
+  }
+
+  @Test
+  void aBatchCannotMixARevertWithOtherCallsNorRevertAnActorTwice() {
+    long number = objects.host().actorState("account/a", Optional.empty(), Wait.none()).await().number();
+    BatchedCall deletion = call("a", "$undo", JavaValues.toValue(new ActorUndo(number, Optional.empty(), true,
+        Optional.empty(), List.of(), List.of(), List.of(), Map.of(), List.of())));
+    for (BatchedCall other : List.of(deposit("a", 1), deposit("b", 1), deletion)) {
+      assertThat(failureOf(objects.host().batch(List.of(deletion, other)))).hasMessageContaining("call this one alone");
+    }
+    assertThat(balances()).containsOnly(100L);
+  }
+
+  @Test
+  void theKeysThatAnErasureHasMovedAwayAreNotFreedWithoutTheRevert() throws Exception {
+    objects.idempotent(account("a"), "order 7").transfer("b", 30).await();
+    output(0, host.run("state account/a --delete"));
+    output(0, host.run("backup run archive --once"));
+    output(0, host.run("erase"));
+    assertThat(revert(1, "account/ --archive archive --force")).contains("an erasure has moved", "free-keys");
+    objects.idempotent(account("a"), "order 7").transfer("b", 30).await(); // a repeat, which must not run
+    assertThat(balances()).containsExactly(0L, 130L, 100L);
+
+    output(0, host.run("free-keys account/a", "order 7"));
+    revert(0, "account/ --archive archive --force");
+    assertThat(balances()).containsOnly(100L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRevertWithoutAnAnswerIsFoundInTheHistoryOrMadeAgain(boolean hasRun) throws Exception {
+    account("a").transfer("b", 30).await();
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    HostOperations dying = (HostOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {HostOperations.class}, (proxy, method, arguments) -> {
+          if (!method.getName().equals("undoActors") || !isFirst.getAndSet(false)) {
+            return method.invoke(objects.host(), arguments);
+          } else if (hasRun) {
+            ((Future<?>) method.invoke(objects.host(), arguments)).await();
+            account("a").transfer("b", 1).await();
+          }
+          return Future.failedFuture(new Unknown("the session was lost"));
+        });
+    RevertPlan plan = planAt(dying);
+    assertThat(new RevertRun(plan, true).apply(plan.make(null))).isEqualTo(2);
+    assertThat(balances()).isEqualTo(hasRun ? List.of(99L, 101L, 100L) : List.of(100L, 100L, 100L));
   }
 }

@@ -62,8 +62,8 @@ final class OperationsPage {
       """;
 
   private static final Set<String> FOR_TOOLS = Set.of("backup", "backup_read", "backup_report", "backup_forget",
-      "cluster_time", "begin_migration", "migrate_actor", "try_migration", "stored_calls", "undo_actor", "hold_actor",
-      "convert_states", "read_as", "matching_states", "require_reading");
+      "cluster_time", "begin_migration", "migrate_actor", "try_migration", "stored_calls", "undo_actor", "undo_actors",
+      "hold_actor", "convert_states", "read_as", "matching_states", "require_reading");
 
   /** What one of these types shares with another type is described in its section. */
   private static final List<String> MAIN_TYPES = List.of("list", "lock", "queue", "semaphore");

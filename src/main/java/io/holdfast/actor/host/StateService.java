@@ -21,6 +21,7 @@ import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.Needs;
 import io.holdfast.host.routing.Right;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -29,6 +30,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.FreedKeys;
@@ -41,6 +43,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -113,8 +116,26 @@ final class StateService {
 
   @Needs(value = Right.EDIT, as = "revert_actor")
   Future<Long> undoActor(HostCall asked, String actor, ActorUndo undo) {
-    undo.calledOperations().forEach(each -> asked.require(Right.ACTOR, each, actor)); // the user gives their arguments
+    requireCalls(asked, actor, undo);
     return once(asked, actor, StateCalls.UNDO, undo).map(number -> JavaValues.toJava(number, Long.class));
+  }
+
+  @Needs(Right.OWN_CHECK)
+  Future<Void> undoActors(HostCall asked, Map<String, ActorUndo> undos) {
+    List<BatchedCall> calls = new ArrayList<>();
+    undos.forEach((actor, undo) -> {
+      asked.require(Right.EDIT, "revert_actor", actor);
+      requireCalls(asked, actor, undo);
+      ActorNames.key(actor);
+      calls.add(new BatchedCall(actor, StateCalls.UNDO, Value.list(JavaValues.toValue(undo)), Optional.empty(),
+          Optional.empty(), Optional.empty()));
+    });
+    return route(asked.call(), asked.call().caller(), "", "batch", BatchRun.arguments(calls)).mapEmpty();
+  }
+
+  /** The user gives the arguments of these calls. */
+  private static void requireCalls(HostCall asked, String actor, ActorUndo undo) {
+    undo.calledOperations().forEach(each -> asked.require(Right.ACTOR, each, actor));
   }
 
   @Needs(value = Right.EDIT, as = "revert_actor")
@@ -173,12 +194,16 @@ final class StateService {
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {
     HostService.typeOfActor(actor);
     ActorNames.key(actor);
-    PromisedCall call = PromisedCall.inPlaceOf(asked, new CallData(CallTarget.of(actor), operation,
-        Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
-        asked.data().trace()));
+    return route(asked, caller, actor, operation, Arguments.positional(JavaValues.toValue(argument)))
+        .recover(e -> Future.failedFuture(e instanceof NoSuchOperation
+            ? new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations") : e));
+  }
+
+  private Future<Value> route(Call asked, Caller caller, String name, String operation, Arguments arguments) {
+    PromisedCall call = PromisedCall.inPlaceOf(asked, new CallData(CallTarget.of(name), operation, arguments, caller,
+        asked.deadlineMs(), null, asked.origin(), asked.data().trace()));
     actors.route(call);
-    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation
-        ? new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations") : e));
+    return call.answer();
   }
 
   // ---------------------------------------------------------------- searches

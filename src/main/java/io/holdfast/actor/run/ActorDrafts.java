@@ -4,6 +4,7 @@ import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.run.Commit.Change;
 import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Call;
 import io.holdfast.object.reference.InstanceReferences;
@@ -35,6 +36,7 @@ final class ActorDrafts implements Drafts {
   private final LoadedActor home;
   private final Runnable ended;
   private final List<Draft> drafts = new ArrayList<>(1);
+  private Runnable revert; // commits the only draft, if that is of a revert; else null
   private Consumer<HoldfastException> outermostFailed = failure -> { };
 
   ActorDrafts(LoadedActor home, Runnable ended) {
@@ -63,7 +65,7 @@ final class ActorDrafts implements Drafts {
    */
   void add(Call call, Change change) {
     InstanceReferences references = home.listeners() == null ? null : home.listeners().references;
-    long firstEvent = references == null ? 0 : references.firstEventOfCall();
+    long firstEvent = firstEvent();
     if (change != null) {
       forgetNeedless(call);
       drafts.add(new Draft(call, change, change.facts().stream().mapToLong(ActorData::weigh).sum(), change.answer(),
@@ -74,8 +76,16 @@ final class ActorDrafts implements Drafts {
   }
 
   void addAnswer(Call call, Function<LoadedActor, KeyedCall.Kept> answer) {
-    long firstEvent = home.listeners() == null ? 0 : home.listeners().references.firstEventOfCall();
-    drafts.add(new Draft(call, all(), bytes(), answer.apply(home), firstEvent));
+    drafts.add(new Draft(call, all(), bytes(), answer.apply(home), firstEvent()));
+  }
+
+  void addRevert(Call call, List<ActorFact> facts, Runnable commit) {
+    drafts.add(new Draft(call, null, facts.stream().mapToLong(ActorData::weigh).sum(), null, firstEvent()));
+    revert = commit;
+  }
+
+  private long firstEvent() {
+    return home.listeners() == null ? 0 : home.listeners().references.firstEventOfCall();
   }
 
   /** Each draft has a copy of the earlier changes, so a long row of them would fill the heap. */
@@ -103,6 +113,7 @@ final class ActorDrafts implements Drafts {
         home.listeners().references.keepEvents(drafts.get(count).firstEvent);
       }
       drafts.subList(count, drafts.size()).clear();
+      revert = null;
       Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
     }
   }
@@ -114,7 +125,9 @@ final class ActorDrafts implements Drafts {
 
   @Override
   public void commit() {
-    if (all() != null) {
+    if (revert != null) {
+      revert.run();
+    } else if (all() != null) {
       Commit.of(home, all(), answers().toList());
     } else if (answers().findAny().isPresent()) {
       new Commit(home, null, null).add(answers().map(KeyedCall.Kept::fact).toList());

@@ -2,6 +2,7 @@ package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.Activation.Cause;
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
@@ -143,7 +144,7 @@ final class ActorObject extends FactObject {
   private Future<StateEdit> edit(Call call) {
     return switch (call.operation()) {
       case StateCalls.REVERT, StateCalls.UNDO -> new ActorRevert(home, call, home.code(), home.runtime,
-          keys -> KeyRelease.mark(home, keys, true).map(KeyMarks.Marked::facts)).edit();
+          keys -> KeyRelease.markForRevert(home, keys).map(KeyMarks.Marked::facts)).edit();
       case StateCalls.HOLD -> Future.succeededFuture(new StateEdit(List.of(), Value.none()));
       case StateCalls.FREE_KEYS -> KeyRelease.inTurn(home, StateCalls.argument(call, FreeKeys.class));
       default -> StateEdit.of(call, home, home.code(), home.stateNumber());
@@ -240,20 +241,34 @@ final class ActorObject extends FactObject {
   }
 
   private HoldfastException finish(Mending mending) {
+    List<ActorFact> facts = mending.edit.succeeded() ? mending.edit.result().facts() : List.of();
     try {
-      if (mending.edit.succeeded() && !mending.edit.result().facts().isEmpty()) {
+      if (!facts.isEmpty()) {
         boolean countsFacts = running().operation().equals(StateCalls.UNDO); // a trace would add some
-        new Commit(home, running(), countsFacts ? null : running().traceOfEffects())
-            .ofMending(mending.edit.result().facts());
+        Commit commit = new Commit(home, running(), countsFacts ? null : running().traceOfEffects());
+        commit.checkMending(facts);
+        if (drafts == null) {
+          commit.ofMending(facts);
+        } else {
+          drafts.addRevert(running(), facts, () -> {
+            commit.ofMending(facts);
+            forgetInstance();
+          });
+        }
       }
       return null;
     } catch (HoldfastException refused) {
       return refused;
-    } finally { // afterwards, because the new state decides which listeners continue
-      if (home.code() != null && !Set.of(StateCalls.HOLD, StateCalls.FREE_KEYS).contains(running().operation())) {
-        home.code().forget();
+    } finally {
+      if (!Set.of(StateCalls.HOLD, StateCalls.FREE_KEYS).contains(running().operation())) {
+        forgetInstance();
       }
     }
+  }
+
+  /** Comes after an edit, because the new state decides which listeners continue. */
+  private void forgetInstance() {
+    Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
   }
 
   /** Lets the body run the class's handler of refusals, between two operations. */

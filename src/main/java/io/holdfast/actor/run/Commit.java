@@ -93,13 +93,17 @@ final class Commit {
         : Stream.concat(change.facts.stream(), answers.stream().map(KeyedCall.Kept::fact)).toList());
   }
 
-  /** Commits all facts, or throws a {@link HoldfastException} and commits none. */
-  void ofMending(List<ActorFact> facts) {
+  /** Throws a {@link HoldfastException} if an operator's edit must have no effect. */
+  void checkMending(List<ActorFact> facts) {
     Effects wanted = new Effects(home);
     if (facts.get(0) instanceof Deleted) {
       wanted.delete(); // so that it does not count as growth
     }
     check(wanted, facts, Cause.CLIENT);
+  }
+
+  /** Commits a checked edit. */
+  void ofMending(List<ActorFact> facts) {
     operation = call.operation().equals(StateCalls.UNDO) ? StateCalls.REVERT : call.operation();
     add(facts);
     if (facts.stream().anyMatch(Commit::isOfData)) {

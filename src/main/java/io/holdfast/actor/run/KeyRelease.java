@@ -40,10 +40,19 @@ public final class KeyRelease {
   }
 
   /** Gives the facts that mark these keys. Those that an erasure has moved to a tombstone are marked at once. */
-  static Future<KeyMarks.Marked> mark(LoadedActor actor, Map<String, KeyStatus> keys, boolean stores) {
+  private static Future<KeyMarks.Marked> mark(LoadedActor actor, Map<String, KeyStatus> keys, boolean stores) {
     return actor.keyMarks().mark(keys).compose(own -> actor.cell.shard.table.erasedKeys.mark(actor, keys, stores)
         .map(erased -> erased.isEmpty() ? own
             : new KeyMarks.Marked(own.facts(), new FreedKeys(erased, Optional.empty()))));
+  }
+
+  /** A tombstone joins no transaction. If that failed after the tombstone had freed a key, its call could run twice. */
+  static Future<KeyMarks.Marked> markForRevert(LoadedActor actor, Map<String, KeyStatus> keys) {
+    return !actor.isInTransaction() ? mark(actor, keys, true) : actor.keyMarks().mark(keys).compose(own ->
+        actor.cell.shard.table.erasedKeys.mark(actor, keys, false).compose(erased -> erased.isEmpty()
+            ? Future.succeededFuture(own) : Future.failedFuture(new BadArguments("'" + actor.name() + "' was not "
+                + "changed: an erasure has moved its idempotency keys, so they cannot go back in one step with other "
+                + "actors; free them with 'holdfast free-keys', or wait until they expire"))));
   }
 
   /** The turn of a {@link StateCalls#FREE_KEYS}. */

@@ -3,6 +3,7 @@ package io.holdfast.actor.state;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
+import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.PastTurn.KeyStatus;
@@ -32,7 +33,7 @@ public final class StateCalls {
   /** Takes a {@link Revert}, and gives the new number of the state. */
   public static final String REVERT = "$revert";
   /** The same with an {@code ActorUndo}. */
-  public static final String UNDO = "$undo";
+  public static final String UNDO = BatchRun.UNDO;
   /** Takes a {@link HoldCalls}. */
   public static final String HOLD = "$hold";
   /** Takes a {@link FreeKeys}, and gives {@code FreedKeys}. */

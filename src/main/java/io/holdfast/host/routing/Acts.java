@@ -43,6 +43,9 @@ public final class Acts {
       case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor",
           "hold_actor" -> List.of(new Act(operation, text(call, 0, "actor")));
       case "undo_actor" -> List.of(new Act("revert_actor", text(call, 0, "actor"))); // as its permission is named
+      case "undo_actors" -> argument(call, 0, "undos").flatMap(undos -> undos instanceof DictValue byName
+          ? byName.entries().keySet().stream() : Stream.empty())
+          .map(actor -> new Act("revert_actor", actor instanceof StringValue name ? name.value() : "")).toList();
       case "free_keys" -> List.of(new Act(operation, text(call, 0, "actors")));
       case "backup_forget" -> List.of(new Act(operation, text(call, 0, "archive")));
       case "set_paused" -> List.of(new Act(argument(call, 1, "paused").anyMatch(Value::truth) ? "pause" : "resume",

@@ -75,7 +75,8 @@ final class InnerRoutes implements Consumer<Call> {
     String name = call.target().name();
     Participant root = inner.frame.transaction.root;
     PartitionLayout layout = directory.layout();
-    if (inner.isOfBatch() && !Objects.equals(layout.keyOf(name), layout.keyOf(inner.batchName()))) {
+    boolean isOfRevert = BatchRun.isOfRevert(call); // it follows transactions, which join all of one partition
+    if (inner.isOfBatch() && !isOfRevert && !Objects.equals(layout.keyOf(name), layout.keyOf(inner.batchName()))) {
       call.fail(new BadArguments("'" + inner.batchName() + "' and '" + name + "' are not bound to be in the same "
           + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with "
           + "one"));
@@ -83,8 +84,8 @@ final class InnerRoutes implements Consumer<Call> {
       inOtherPartition(inner, root);
     } else if (name.isEmpty()) {
       call.fail(new BadArguments("a batch takes calls of objects, each with the name of its 'object'"));
-    } else if (call.operation().startsWith("$") && !BatchRun.isOne(call)) { // some are answered beside the turns
-      inner.stayOutside(Joining.ONLY_OWN_OPERATIONS);
+    } else if (call.operation().startsWith("$") && !BatchRun.isOne(call) && !isOfRevert) {
+      inner.stayOutside(Joining.ONLY_OWN_OPERATIONS); // some are answered beside the turns
     } else if (!router.callHere(inner)) {
       notHere(inner, root);
     }

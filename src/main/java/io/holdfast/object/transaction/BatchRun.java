@@ -46,6 +46,8 @@ public final class BatchRun {
   public static final String OPERATION = "$batch";
   /** The batch of one object, which every object has. */
   public static final String OF_ONE = "batch";
+  /** One turn of a revert. It is the only edit of an operator that a batch takes. */
+  public static final String UNDO = "$undo";
   /** What a batch asks for, as the checks of calls need to know it. */
   public static final OperationModel MODEL = TypeModel.of(Declaration.class).operation(OF_ONE);
 
@@ -58,12 +60,19 @@ public final class BatchRun {
     Future<List<Value>> batch(List<BatchedCall> calls);
   }
 
+  private static final class Undo extends PromisedCall {
+    Undo(CallData data) {
+      super(data);
+    }
+  }
+
   private final CallFrame frame;
   private final Call batch;
   private final Consumer<Call> routes;
   private final List<BatchedCall> calls;
   private final Map<String, CallTarget> targets;
   private final Set<Integer> passedOn; // the calls whose results are arguments of later ones
+  private final boolean isRevert;
   private final List<Value> results = new ArrayList<>();
   private long weight;
 
@@ -72,11 +81,16 @@ public final class BatchRun {
     batch = frame.call;
     routes = batch.others() != null ? batch.others() : ownObject;
     calls = callsIn(batch);
-    CallBatch.requireFew(calls.size());
     passedOn = calls.stream().flatMap(call -> call.use().stream()).flatMap(List::stream).map(Use::result)
         .collect(Collectors.toSet());
     List<CallTarget> all = targetsOf(calls);
     targets = all.stream().collect(Collectors.toMap(CallTarget::name, target -> target));
+    // A revert is worked out from what its actor has stored, so nothing else in the transaction may change that actor.
+    isRevert = batch.operation().equals(OPERATION) && frame.isOutermost() && batch.idempotencyKey() == null
+        && all.size() == calls.size() && calls.stream().allMatch(call -> call.op().equals(UNDO));
+    if (!isRevert) { // which cannot be divided, so it has only the limits of a transaction
+      CallBatch.requireFew(calls.size());
+    }
     if (batch.operation().equals(OPERATION) && (all.isEmpty() || !all.get(0).name().equals(batch.target().name()))) {
       throw new BadArguments("a batch over several objects is a call of the host; call its operation 'batch'");
     }
@@ -85,6 +99,11 @@ public final class BatchRun {
   /** Whether the call is a batch, unless its object has a method of that name. */
   public static boolean isOne(Call call) {
     return call.operation().equals(OPERATION) || call.operation().equals(OF_ONE);
+  }
+
+  /** Whether the call is part of a batch that reverts each of its actors once, and does nothing else. */
+  public static boolean isOfRevert(Call call) {
+    return InnerCall.asMade(call) instanceof Undo;
   }
 
   /** @param ownObject runs an inner call at the batch's own object */
@@ -200,9 +219,10 @@ public final class BatchRun {
     PromisedCall made;
     try {
       Arguments given = Arguments.of(arguments(call));
-      made = new PromisedCall(new CallData(targets.get(call.object()), call.op(),
+      CallData data = new CallData(targets.get(call.object()), call.op(),
           call.overload().map(given::forOverload).orElseGet(() -> CommonNames.forClass(call.op(), given)),
-          batch.caller(), batch.deadlineMs(), batch.guard(), batch.origin(), batch.traceOfEffects()));
+          batch.caller(), batch.deadlineMs(), batch.guard(), batch.origin(), batch.traceOfEffects());
+      made = isRevert ? new Undo(data) : new PromisedCall(data);
     } catch (RuntimeException malformed) {
       failAt(index, malformed);
       return;
@@ -235,8 +255,8 @@ public final class BatchRun {
     BatchedCall call = calls.get(index);
     String what = Names.isAnonymous(call.object()) || !batch.operation().equals(OPERATION) ? call.op()
         : call.object() + "." + call.op();
-    frame.transaction.batchEnded(frame, null,
-        CallBatch.prefixed(CallBatch.place(index, calls.size(), what), Failures.of(why)));
+    frame.transaction.batchEnded(frame, null, isRevert ? Failures.of(why) // its operator knows of no batch
+        : CallBatch.prefixed(CallBatch.place(index, calls.size(), what), Failures.of(why)));
   }
 
   /** With the results of earlier calls in their places. */

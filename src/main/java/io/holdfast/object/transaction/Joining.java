@@ -20,7 +20,7 @@ public final class Joining {
 
   /** Whether the call is for the host's own bookkeeping, or for an operation that every object has. */
   public static boolean isCommon(TypeModel type, Call call) {
-    return CommonNames.ownOperation(type, call.data()) == null && !BatchRun.isOne(call)
+    return CommonNames.ownOperation(type, call.data()) == null && !BatchRun.isOne(call) && !BatchRun.isOfRevert(call)
         && (call.operation().startsWith("$") || ObjectOperations.MODEL.find(call.operation()) != null);
   }
 
