@@ -8,6 +8,7 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.model.Call;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
@@ -255,10 +256,14 @@ public final class StoredActor {
         null);
   }
 
-  /** Whether each session has received the answers of all calls that it has made of the actor. */
+  /**
+   * Whether each session has received the answers of all calls that it has made of the actor. The inner calls of
+   * transactions have no numbers, so a session that makes only those never confirms anything.
+   */
   public static boolean isConfirmed(Captured state, SessionLedger ledger) {
     return IntStream.range(0, state.sessions().size())
-        .allMatch(place -> ledger.hasRead(state.sessions().get(place).session(), state.latest().get(place))
+        .allMatch(place -> state.latest().get(place) == Call.NOT_REPEATED
+            || ledger.hasRead(state.sessions().get(place).session(), state.latest().get(place))
             || areAllDelivered(state, place, ledger));
   }
 
