@@ -355,6 +355,31 @@ class RevertCommandTest {
   }
 
   @Test
+  void partnersGetTheirRemindersAndLivesBackTogetherWithTheSamePermissions() throws Exception {
+    good(1, "city Bern, remind bill" + HOUR);
+    good(2, "city Chur, read");
+    time = HistoryCommandTest.now();
+    objects.together(calls -> {
+      calls.of(locker(1)).bad("city Be, cancel bill");
+      calls.of(locker(2)).bad("delete");
+      calls.of(locker(3)).bad("city Zug");
+    }).await();
+    String command = "revert locker/ --yes --time " + time;
+
+    assertThat(host.runAsAna(command).text()).contains("locker/2 has failed", "may not call 'due'");
+    assertThat(site(2)).isNull();
+    assertThat(host.runAsAna(command + " --force").text()).contains("locker/1 is not whole", "Reverted 3 of 3");
+    assertThat(reminders(1)).isEmpty();
+    assertThat(site(2)).isEqualTo(new Locker.Site("Chur", 1, 0, ""));
+    assertThat(site(3)).isNull();
+
+    bad(2, "read");
+    revert(0, "");
+    assertThat(reminders(1)).containsOnlyKeys("bill");
+    assertThat(site(2).readings()).isEqualTo(1);
+  }
+
+  @Test
   void aReminderThatMayHaveRunInAGapStaysCancelled() throws Exception {
     good(1, "city Bern, remind bill" + HOUR + " tell=2");
     time = HistoryCommandTest.now();

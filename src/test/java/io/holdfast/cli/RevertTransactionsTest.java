@@ -9,14 +9,17 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.LocalCluster;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
@@ -34,6 +37,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,6 +45,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -437,6 +442,32 @@ class RevertTransactionsTest {
       assertThat(failureOf(objects.host().batch(List.of(deletion, other)))).hasMessageContaining("call this one alone");
     }
     assertThat(balances()).containsOnly(100L);
+  }
+
+  /** No batch of a client could have both, because nothing binds them to one partition. */
+  @Test
+  @StartsCluster
+  void partnersWithoutATagGoBackInADividedClusterThroughAHostThatDoesNotLead() throws Exception {
+    PartitionLayout layout = new PartitionLayout(1, "", 2, 1, 0, Map.of("account", true), Set.of(), List.of(),
+        List.of());
+    List<String> keys = IntStream.range(0, 100).mapToObj(number -> "n" + number)
+        .filter(key -> layout.partitionOf("account/" + key) == 1).limit(2).toList();
+    try (LocalCluster cluster = new LocalCluster()) {
+      Vertx leader = cluster.host(new HostOptions().setPartitions(2)).vertx();
+      SharedObjects own = SharedObjects.connect(leader).await();
+      leader.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(own))).await();
+      objects = SharedObjects.connect(cluster.host(new HostOptions()).vertx()).await();
+      keys.forEach(key -> account(key).deposit(100).await());
+      time = HistoryCommandTest.now();
+      account(keys.getFirst()).transfer(keys.getLast(), 30).await();
+      assertThat(failureOf(objects.host().batch(keys.stream().map(key -> deposit(key, 0)).toList())))
+          .hasMessageContaining("not bound to be in the same partition");
+
+      RevertPlan plan = planAt(objects.host());
+      RevertRun run = new RevertRun(plan, true);
+      assertThat(run.apply(plan.make(null))).as("%s", run.failed).isEqualTo(2);
+      assertThat(keys).map(key -> account(key).cents().await()).containsOnly(100L);
+    }
   }
 
   @Test

@@ -193,7 +193,8 @@ class StoredTransfersTest {
 
   private void pay(AtomicBoolean goesOn, String from, String to, long amount, Promise<Void> end) {
     if (goesOn.get()) {
-      wallet(from).transfer(to, amount, "paid", "got").onComplete(paid -> pay(goesOn, from, to, amount, end), end::fail);
+      wallet(from).transfer(to, amount, "paid", "got")
+          .onComplete(paid -> pay(goesOn, from, to, amount, end), end::fail);
     } else {
       end.complete();
     }
