@@ -57,6 +57,12 @@ class HistoryPageIT {
       account.close().await();
       browser.button("Refresh history").click();
       browser.await(".history li", "lines cleared of 2 entries");
+      transfer(objects, 1);
+      browser.button("Refresh history").click();
+      assertThat(browser.await(".history li", "together with")).endsWith("together with account/p0");
+      transfer(objects, 12);
+      browser.button("Refresh history").click();
+      assertThat(browser.await(".history li", "account/p9, 2 other objects")).contains("together with account/p0, ");
       for (int width : List.of(390, 1400)) {
         browser.resize(width, 900);
         browser.prefer(width == 390 ? "dark" : "light");
@@ -67,5 +73,13 @@ class HistoryPageIT {
     } finally {
       vertx.close().await();
     }
+  }
+
+  /** Pays one cent from the account 7 to each of so many others, in one transaction. */
+  private static void transfer(SharedObjects objects, int payees) {
+    objects.together(calls -> {
+      IntStream.range(0, payees).forEach(payee -> calls.of(objects.actor(Passbook.class, "p" + payee)).deposit(1));
+      calls.of(objects.actor(Passbook.class, "7")).deposit(-payees);
+    }).await();
   }
 }
