@@ -123,6 +123,12 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
+      <!-- The actuator of Spring Boot 4 fails the start if it finds jackson-databind without this. -->
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- Keeps idle actors on disk. Holdfast's jar contains a relocated copy: see the Shade plugin. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
@@ -130,26 +136,17 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- Exclude nothing: Maven would take it away from an application's own Micrometer, too. -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- only for percentiles that are worked out here -->
-          <groupId>org.hdrhistogram</groupId>
-          <artifactId>HdrHistogram</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.latencyutils</groupId>
-          <artifactId>LatencyUtils</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
+      <!-- the oracle for the text of /metrics -->
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>

@@ -3,7 +3,6 @@ package io.holdfast.http;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
@@ -268,9 +267,7 @@ public final class HttpEntrance {
   private void showMetrics(RoutingContext request) {
     OwnThreads.HOST.run(request.vertx(), this::metrics).compose(MetricsPage::text)
         .onSuccess(text -> request.response().putHeader(HttpHeaders.CONTENT_TYPE, MetricsPage.FORMAT).end(text))
-        .onFailure(e -> request.fail(e instanceof NoClassDefFoundError ? new Unavailable("this application has no "
-            + "micrometer-registry-prometheus; add io.holdfast:holdfast-host, or bind host.metrics() to a registry of "
-            + "your own") : e));
+        .onFailure(request::fail);
   }
 
   private synchronized MetricsPage metrics() {

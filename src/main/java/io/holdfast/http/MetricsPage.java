@@ -10,6 +10,7 @@ import io.holdfast.overview.Who;
 import io.holdfast.system.OwnThreads;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -19,8 +20,7 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,14 +29,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The metrics of a host and its JVM as Prometheus reads them. Needs {@code micrometer-registry-prometheus}, an optional
- * dependency of Holdfast. Thread-safe.
- */
+/** The metrics of a host and its JVM as Prometheus reads them. Thread-safe. */
 final class MetricsPage implements AutoCloseable {
   static final String FORMAT = "text/plain; version=0.0.4; charset=utf-8";
 
-  private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private final Host host;
   private final ActorMetrics actors = new ActorMetrics(registry);
@@ -70,10 +67,10 @@ final class MetricsPage implements AutoCloseable {
     Gauge.builder("holdfast.oldest.wait.seconds", this::oldestWaitSeconds)
         .description("How long the first caller has waited for somebody to let go, in the whole cluster")
         .register(registry);
-    bindJvm();
+    bindJvm(registry, collections);
   }
 
-  private void bindJvm() {
+  static void bindJvm(MeterRegistry registry, JvmGcMetrics collections) {
     FunctionCounter.builder("process.cpu", ProcessHandle.current(), process -> process.info().totalCpuDuration()
         .orElse(Duration.ZERO).toMillis() / 1000.0).baseUnit("seconds")
         .description("Processor time of this process").register(registry);
@@ -115,7 +112,7 @@ final class MetricsPage implements AutoCloseable {
     quotaUsed.register(used, true);
     quotaLimit.register(limits, true);
     status.ifPresent(known -> cluster.update(known, host.nodeId()));
-    return registry.scrape(FORMAT);
+    return PrometheusText.of(registry);
   }
 
   /** The present values. */
