@@ -4,6 +4,7 @@ import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import java.io.File;
 import java.io.IOException;
@@ -102,8 +103,7 @@ class SpringNeighboursIT {
   @ParameterizedTest
   @ValueSource(strings = {"boot3", "boot4"})
   void addingHoldfastChangesNoOtherAutoConfiguration(String boot) throws Exception {
-    resolve(boot);
-    SourceCode.compile(Files.createDirectory(directory.resolve("classes")), "Neighbour", APPLICATION);
+    build(boot, APPLICATIONS);
     SoftAssertions softly = new SoftAssertions();
     for (String name : APPLICATIONS.keySet()) {
       Set<String> before = configurationOf(name);
@@ -122,13 +122,45 @@ class SpringNeighboursIT {
     softly.assertAll();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"boot3", "boot4"})
+  void jacksonDoesNotSilentlyReplaceGson(String boot) throws Exception {
+    String web = dependency("org.springframework.boot", "spring-boot-starter-web", Stream.of("json", "jackson")
+        .map(("<exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-%s</artifactId>"
+            + "</exclusion>")::formatted).collect(Collectors.joining("", "<exclusions>", "</exclusions>")));
+    String gson = dependency("com.google.code.gson", "gson", "");
+    boolean hasStarter = boot.equals("boot4");
+    build(boot, Map.of("bare", web + gson, "both", dependency("org.springframework.boot", "spring-boot-starter-web", "")
+        + gson, "gson", web + (hasStarter ? dependency("org.springframework.boot", "spring-boot-starter-gson", "")
+            : gson)));
+    String choice = "spring.http.converters.preferred-json-mapper=gson";
+
+    assertRefused(run("bare-host"), "set " + choice);
+    if (hasStarter) {
+      assertRefused(run("bare-host", "--" + choice), "add the dependency spring-boot-starter-gson");
+    }
+    assertThat(firstJsonConverter(configurationOf("gson-host", "--" + choice))).isEqualTo("Gson");
+    assertThat(firstJsonConverter(configurationOf("both-host"))).isEqualTo("Jackson");
+  }
+
+  private static void assertRefused(Ended start, String advice) {
+    assertThat(start.code()).as("%s", start).isEqualTo(1);
+    assertThat(start.toString()).contains(advice);
+  }
+
+  private static String firstJsonConverter(Set<String> configuration) {
+    return configuration.stream().filter(each -> each.startsWith("[")).findAny().orElseThrow()
+        .replaceAll(".*?(Gson|Jackson).*", "$1");
+  }
+
   /** Holdfast comes first, because Maven then prefers its choices to those of the starters. */
-  private void resolve(String boot) throws IOException {
+  private void build(String boot, Map<String, String> applications) throws Exception {
+    SourceCode.compile(Files.createDirectory(directory.resolve("classes")), "Neighbour", APPLICATION);
     String host = dependency("io.holdfast", "holdfast-host", "<version>" + MavenRepository.ownVersion() + "</version>");
     StringBuilder modules = new StringBuilder();
-    for (String name : APPLICATIONS.keySet()) {
-      modules.append(module(name, APPLICATIONS.get(name)))
-          .append(module(name + "-host", host + APPLICATIONS.get(name)));
+    for (String name : applications.keySet()) {
+      modules.append(module(name, applications.get(name)))
+          .append(module(name + "-host", host + applications.get(name)));
     }
     Files.writeString(directory.resolve("pom.xml"), PARENT.formatted(element("pom.xml", boot + ".version"),
         "<netty.version>" + element("docs/spring.md", "netty.version") + "</netty.version>", modules));
@@ -162,12 +194,16 @@ class SpringNeighboursIT {
         .map(jar -> Path.of(jar).getParent().getParent().getFileName().toString()).collect(Collectors.toSet());
   }
 
+  private Ended run(String module, String... arguments) throws IOException {
+    return CommandRun.program(directory, Map.of("CLASSPATH", "classes" + File.pathSeparator + classPathOf(module)),
+        Stream.concat(Stream.of("java", "-XX:TieredStopAtLevel=1", "Neighbour", "--holdfast.enabled=true",
+            "--holdfast.in-memory=true", "--server.address=127.0.0.1", "--server.port=0",
+            "--management.endpoints.web.exposure.include=*"), Stream.of(arguments)).toList()).ended();
+  }
+
   /** The conditions that match, and what they do not show: the beans, and the converters that Spring MVC finds. */
-  private Set<String> configurationOf(String module) throws IOException {
-    return succeeded(CommandRun.program(directory, Map.of("CLASSPATH", "classes" + File.pathSeparator
-        + classPathOf(module)), List.of("java", "-XX:TieredStopAtLevel=1", "Neighbour", "--holdfast.enabled=true",
-        "--holdfast.in-memory=true", "--server.address=127.0.0.1", "--server.port=0",
-        "--management.endpoints.web.exposure.include=*")).ended()).out().stream()
+  private Set<String> configurationOf(String module, String... arguments) throws IOException {
+    return succeeded(run(module, arguments)).out().stream()
         .filter(line -> line.startsWith("has ")).map(line -> line.replaceAll("^has |\\b([a-z][a-z0-9]*\\.)+", ""))
         .collect(Collectors.toCollection(TreeSet::new));
   }
