@@ -99,15 +99,31 @@ class BootVersionsTest {
     return java(jars, Application.class.getName(), arguments);
   }
 
+  private void passWithBoot4(String... selectors) throws IOException {
+    Files.createDirectory(directory.resolve("target")); // for the files of the test kit
+    Ended tests = java(withoutFirst("hazelcast", classPathOf("boot4")), "org.junit.platform.console.ConsoleLauncher",
+        Stream.concat(Stream.of("execute", "--details=summary", "--fail-if-no-tests"), Stream.of(selectors))
+            .toArray(String[]::new)).ended(CommandRun.BUILD_S);
+    assertThat(tests.code()).as("%s", tests).isZero();
+    assertThat(tests.out()).as("tests that did not run").noneMatch(line -> line.matches(".* [1-9]\\d* \\w+ skipped.*"));
+  }
+
   @Test
   void theTestsOfBoot3AlsoPassWithBoot4() throws IOException {
-    Ended tests = java(withoutFirst("hazelcast", classPathOf("boot4")), "org.junit.platform.console.ConsoleLauncher",
-        "execute", "--details=summary", "--fail-if-no-tests", "-c", SpringStateTest.class.getName(),
-        "-c", SpringLifeTest.class.getName(), "-c", DurableBeanTest.class.getName(),
-        "-m", SpringPropertiesTest.class.getName() + "#filesAreLocationsAndNoValueKeepsAPlaceholder",
-        "-m", SpringPropertiesTest.class.getName() + "#aNameThatSpringWouldChangeFailsTheStart("
-            + "java.lang.String,java.lang.String,java.lang.String)").ended(CommandRun.BUILD_S);
-    assertThat(tests.code()).as("%s", tests).isZero();
+    String properties = SpringPropertiesTest.class.getName();
+    passWithBoot4("-c", SpringStateTest.class.getName(), "-c", SpringLifeTest.class.getName(),
+        "-c", DurableBeanTest.class.getName(), "-c", SpringKeysTest.class.getName(),
+        "-m", properties + "#filesAreLocationsAndNoValueKeepsAPlaceholder",
+        "-m", properties + "#durationsSizesListsAndMapsHaveTheFormsOfSpring",
+        "-m", properties + "#anotherHazelcastFailsTheStartUnlessTheClusterIsDeclaredToRunIt",
+        "-m", properties + "#aNameThatSpringWouldChangeFailsTheStart(java.lang.String,java.lang.String,"
+            + "java.lang.String)");
+  }
+
+  @Test
+  @StartsCluster
+  void soDoesTheTestOfACluster() throws IOException {
+    passWithBoot4("-c", SpringClusterTest.class.getName());
   }
 
   @ParameterizedTest
