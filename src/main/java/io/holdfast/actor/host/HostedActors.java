@@ -98,7 +98,7 @@ public final class HostedActors implements OnDemandObjects {
   HostedActors(Extension.Surroundings host) {
     router = host.router();
     classes = ActorClasses.of(host.vertx());
-    loops = Loop.allOf(host.vertx(), host.objects().services().time());
+    loops = Loop.forActors(host.vertx(), host.objects().services().time());
     objects = host.objects();
     directory = host.directory();
     clock = host.clock();

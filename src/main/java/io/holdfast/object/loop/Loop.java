@@ -4,6 +4,7 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.object.Clock;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
@@ -36,11 +37,15 @@ public interface Loop extends Clock {
     return what;
   }
 
-  /** One for each event loop of a Vert.x instance. */
-  static List<Loop> allOf(Vertx vertx, Time time) {
+  /**
+   * One for each event loop of a Vert.x instance. But by default Vert.x has two for each processor, and then this takes
+   * only one of them: the more loops there are, the more steps of a transaction have to wake another thread.
+   */
+  static List<Loop> forActors(Vertx vertx, Time time) {
     VertxInternal internal = (VertxInternal) vertx;
     List<Loop> loops = new ArrayList<>();
     internal.nettyEventLoopGroup().forEach(loop -> loops.add(ContextLoop.on(internal, (EventLoop) loop, time)));
-    return loops;
+    return loops.size() != VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE ? loops
+        : loops.subList(0, Math.max(2, loops.size() / 2));
   }
 }
