@@ -114,8 +114,11 @@ final class ConstructorParts {
         wasRight = false;
       }
     }
-    doubtful.stream().filter(each -> progress.get(each.value) != Progress.WRITTEN)
-        .forEach(each -> layouts.doubts.add(each.slot, each.why));
+    for (var each : doubtful) {
+      if (progress.get(each.value) != Progress.WRITTEN) {
+        layouts.doubts.add(each.slot, each.why);
+      }
+    }
     return wasRight;
   }
 

@@ -9,6 +9,15 @@ import java.util.stream.Stream;
 
 /** Finds what is doubtful in an instance as its factory has made it, before any call has run. */
 record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
+  /** Each load of a key asks this. */
+  private static final ClassValue<Boolean> IS_SUPPLIER = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> function) {
+      return Stream.of(function.getDeclaredMethods()).anyMatch(method -> Modifier.isPublic(method.getModifiers())
+          && method.getParameterCount() == 0 && method.getReturnType() != void.class);
+    }
+  };
+
   private static final int MOST_CAPTURED = 1_000;
 
   void find() {
@@ -86,9 +95,7 @@ record FactoryDoubts(FieldLayouts layouts, FactoryObjects made) {
     Class<?> owner = slot.field.getDeclaringClass();
     Class<?> source = CalledMethods.sourceOf(function.getClass());
     return source != function.getClass() && source != owner && !layouts.choice.isForeign(owner)
-        && !layouts.choice.isForeign(source) && Stream.of(function.getClass().getDeclaredMethods()).anyMatch(method ->
-            Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0
-                && method.getReturnType() != void.class);
+        && !layouts.choice.isForeign(source) && IS_SUPPLIER.get(function.getClass());
   }
 
   /** Only a call or a hook can fill what the factory leaves empty. */

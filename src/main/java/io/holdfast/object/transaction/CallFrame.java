@@ -12,7 +12,6 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -117,7 +116,11 @@ public final class CallFrame implements Origin.Scope {
 
   /** Its code and its calls have ended. It fails with the first failure that the code has not received. */
   void failIfOverlooked() {
-    failedCalls.values().stream().map(Supplier::get).filter(Objects::nonNull).findFirst().ifPresent(this::failWith);
+    for (Supplier<Throwable> each : failedCalls.values()) {
+      if (each.get() instanceof Throwable overlooked) {
+        failWith(overlooked);
+      }
+    }
   }
 
   private void failWith(Throwable why) {
