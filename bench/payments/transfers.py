@@ -13,6 +13,7 @@ import subprocess
 import sys
 from typing import Any, NamedTuple
 
+import payments
 import servers
 
 IN_FLIGHT = 64
@@ -150,6 +151,12 @@ def measure(stack: contextlib.ExitStack, options: argparse.Namespace, part: str)
     print(f"The totals are right on {setup}.", flush=True)
 
 
+def floor(stack: contextlib.ExitStack, options: argparse.Namespace) -> None:
+    side = payments.Side(stack, "floor", servers.floor(stack), options.accounts)
+    rate = statistics.median(side.round(seconds=options.seconds).rate for _ in range(options.rounds))
+    print(f"The floor is {rate:,.0f}/s.", flush=True)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--classpath", required=True, help="of the benchmarks, Holdfast and its libraries")
@@ -163,6 +170,8 @@ def main() -> None:
         parser.error(f"the parts must be among {','.join(PARTS)}")
     if not servers.has_postgres():
         print("PostgreSQL is missing, so Holdfast runs alone: install postgresql from Debian or conda-forge")
+    with contextlib.ExitStack() as stack:
+        floor(stack, options)
     for part in options.parts.split(","):
         with contextlib.ExitStack() as stack:
             measure(stack, options, part)
