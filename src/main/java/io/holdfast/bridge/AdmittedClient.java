@@ -86,7 +86,7 @@ final class AdmittedClient {
         throw new BadArguments("\"args\" must be an object or an array; text is a pickle, and needs \"pickles\": true "
             + "in the handshake");
       }
-      fields.arguments = connection.pickles().arguments(frame.pickledArguments);
+      fields.arguments = connection.pickles().arguments(frame.pickledArguments, frame.tail());
     }
     Caller caller = defaultCaller;
     if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null || !fields.holder.isEmpty()) {

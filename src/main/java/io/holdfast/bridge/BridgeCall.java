@@ -61,8 +61,9 @@ final class BridgeCall extends Call {
     }
     try {
       PickledValues pickles = connection.pickles();
-      if (pickles == null || PickledValues.isPlain(answer) || pickles.textLength(answer, limit) > bytes) {
-        ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, pickles, true);
+      if (pickles == null || isBinary() || PickledValues.isPlain(answer, false)
+          || pickles.textLength(answer, limit) > bytes) {
+        ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, connection, true);
       }
       return null;
     } catch (FrameOutput.FrameTooLong | MalformedValue e) {
@@ -70,6 +71,11 @@ final class BridgeCall extends Call {
           + "connection. Ask for less at a time, or raise the limit: limits.bridge.frameBytes of the host, and the "
           + "client's own if it has one");
     }
+  }
+
+  @Override
+  public boolean isBinary() {
+    return connection.isBinary();
   }
 
   @Override

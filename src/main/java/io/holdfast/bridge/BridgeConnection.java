@@ -48,6 +48,7 @@ final class BridgeConnection implements Session.Attachment {
   private int frameBytes;
   private boolean confirms;
   private boolean readsNotes;
+  private boolean isBinary;
   private PickledValues pickles; // null if the client wants JSON
   private long idleMs;
   private boolean directed; // to the port that it may have meant
@@ -167,6 +168,7 @@ final class BridgeConnection implements Session.Attachment {
     }
     confirms = login.confirms();
     readsNotes = login.unsetNotes();
+    isBinary = login.binary();
     if (login.pickles()) {
       pickles = principal == Principal.TRUSTED ? setup.pickles() : setup.usersPickles();
     }
@@ -196,6 +198,11 @@ final class BridgeConnection implements Session.Attachment {
 
   boolean readsNotes() {
     return readsNotes;
+  }
+
+  /** Whether the client reads the tails of frames. Callable on any thread once the client is known. */
+  boolean isBinary() {
+    return isBinary;
   }
 
   /** Whether the client confirms answers. Callable on any thread once the client is known. */

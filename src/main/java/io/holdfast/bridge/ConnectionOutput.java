@@ -103,7 +103,7 @@ final class ConnectionOutput {
         shared(call.result());
         out.raw(RESULT_END).end();
       } else {
-        result(out, call.replyAddress(), call.result(), connection.pickles(), call.isToConfirm());
+        result(out, call.replyAddress(), call.result(), connection, call.isToConfirm());
       }
     } catch (FrameOutput.FrameTooLong e) {
       err(call.replyAddress(), call.address(), new TooLarge(call + " has run, but its answer is " + e.getMessage()
@@ -120,20 +120,22 @@ final class ConnectionOutput {
   /**
    * Writes the frame that answers a call.
    *
-   * @param pickles how the client wants values; null for JSON
    * @param toConfirm whether the client has to confirm the answer
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws MalformedValue when the result is nested too deep
    */
-  static void result(FrameOutput out, String replyAddress, Value result, PickledValues pickles, boolean toConfirm) {
-    out.begin().raw(MESSAGE_TO).text(replyAddress);
-    if (pickles == null || PickledValues.isPlain(result)) {
-      out.raw(WITH_RESULT).value(result);
-    } else {
-      pickles.write(result, out.raw(WITH_PICKLE));
-      out.raw(PICKLE_END);
-    }
-    (toConfirm ? out.raw(TO_CONFIRM) : out).raw(RESULT_END).end();
+  static void result(FrameOutput out, String replyAddress, Value result, BridgeConnection to, boolean toConfirm) {
+    boolean isPickled = to.pickles() != null && !PickledValues.isPlain(result, to.isBinary());
+    out.frame(to.isBinary() && (isPickled || to.pickles() == null), json -> {
+      json.raw(MESSAGE_TO).text(replyAddress);
+      if (isPickled) {
+        to.pickles().write(result, json.raw(WITH_PICKLE));
+        json.raw(PICKLE_END);
+      } else {
+        json.raw(WITH_RESULT).value(result);
+      }
+      (toConfirm ? json.raw(TO_CONFIRM) : json).raw(RESULT_END);
+    });
   }
 
   /** Writes facts, whose JSON many watchers share. */

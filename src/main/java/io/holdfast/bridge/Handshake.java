@@ -52,10 +52,11 @@ public final class Handshake {
    * @param confirms whether the client confirms answers
    * @param unsetNotes whether it reads the notes on the unset fields of models
    * @param compares see {@link io.holdfast.model.Caller#COMPARES}
+   * @param binary whether it reads the tails of frames
    */
   public record Login(byte[] challenge, byte[] nonce, byte[] key, Optional<Users.UserClaim> claim, String name,
       String language, long leaseMs, long idleMs, int frameBytes, boolean pickles, boolean dataOnly, boolean confirms,
-      boolean unsetNotes, boolean compares, Optional<Resume> resume) {
+      boolean unsetNotes, boolean compares, boolean binary, Optional<Resume> resume) {
   }
 
   /** @param proof shows that the client has the session's secret */
@@ -113,7 +114,8 @@ public final class Handshake {
     }
     return new Login(given, nonce, key, claim, optionalText(body, "name"), optionalText(body, "language"),
         number(body, "lease", DEFAULT_LEASE_MS), number(body, "idle", 0), frameBytes(body), flag(body, "pickles"),
-        flag(body, "data_only"), flag(body, "confirms"), flag(body, "unset_notes"), flag(body, "compares"), resume);
+        flag(body, "data_only"), flag(body, "confirms"), flag(body, "unset_notes"), flag(body, "compares"),
+        flag(body, "binary"), resume);
   }
 
   /**
@@ -179,6 +181,9 @@ public final class Handshake {
     more.put(Value.of("spare_calls"), Value.of(options.spareCalls()));
     if (request.confirms()) {
       more.put(Value.of("confirms"), Value.of(true));
+    }
+    if (request.binary()) {
+      more.put(Value.of("binary"), Value.of(true));
     }
     node.ifPresent(id -> more.put(Value.of("node"), Value.of(id)));
     mark.ifPresent(text -> more.put(Value.of("mark"), Value.of(text)));

@@ -280,6 +280,11 @@ final class InboundFrame {
     return false;
   }
 
+  /** The bytes behind its JSON; null if it has none. */
+  ByteBuffer tail() {
+    return FrameJson.tailOf(bytes, offset, length);
+  }
+
   /** A copy of the whole frame. */
   byte[] toBytes() {
     return Arrays.copyOfRange(bytes, offset, offset + length);

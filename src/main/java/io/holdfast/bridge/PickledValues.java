@@ -15,6 +15,7 @@ import io.holdfast.system.RandomBytes;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
+import io.holdfast.value.FrameTail;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.NoneValue;
@@ -74,11 +75,12 @@ final class PickledValues {
    * their keys are 0, 1 and so on.
    *
    * @param base64 the pickle. Its bytes are overwritten
+   * @param tail of the frame, which is the pickle if there is no base64; may be null
    * @throws BadArguments when it is something else, or exceeds a limit
    */
-  Arguments arguments(ByteBuffer base64) {
+  Arguments arguments(ByteBuffer base64, ByteBuffer tail) {
     try {
-      ByteBuffer pickle = decodedInPlace(base64);
+      ByteBuffer pickle = tail != null && !base64.hasRemaining() ? tail : decodedInPlace(base64);
       Pickled arguments = Pickled.read(pickle.array(), pickle.arrayOffset(), pickle.limit(), PROXIES,
           PickleLimits.DEFAULT, seal);
       List<Pickled> parts = arguments.items();
@@ -120,18 +122,23 @@ final class PickledValues {
   }
 
   /** Whether the value is as exact in JSON, and faster. */
-  static boolean isPlain(Value value) {
-    return value == NoneValue.NONE || value instanceof StringValue || value instanceof IntValue
+  static boolean isPlain(Value value, boolean isBinary) {
+    return value instanceof StringValue text ? !isBinary || text.value().length() < FrameTail.SHORTEST
+        : value == NoneValue.NONE || value instanceof IntValue
         || value instanceof BoolValue || value instanceof FloatValue number && Double.isFinite(number.value());
   }
 
   /**
-   * Writes a pickle in base64, without a copy of the whole.
+   * Writes a pickle as the tail of the frame, or else in base64, without a copy of the whole.
    *
    * @throws MalformedValue when the value cannot be pickled, or its pickle is longer than a frame
    */
   void write(Value value, FrameOutput out) {
     PickleWriter pickle = written(value, out.limit());
+    if (pickle.length() >= FrameTail.SHORTEST && out.takesTail(false)) {
+      pickle.pieces().forEach(out::addToTail);
+      return;
+    }
     ByteBuffer step = ByteBuffer.allocate(Math.min(STEP, pickle.length()));
     int missing = pickle.length();
     for (ByteBuffer piece : pickle.pieces()) {

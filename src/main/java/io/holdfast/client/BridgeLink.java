@@ -291,7 +291,7 @@ final class BridgeLink implements FrameDecoder.Sink {
         "proof", AuthProof.base64(AuthProof.client(address.key().bytes(), challenge, nonce)),
         "lease", address.leaseMs(), "idle", SessionLife.SILENCE_MS, "resume", resume,
         "user", address.user().orElse(null), "name", address.name(), "language", "java", "confirms", true,
-        "version", OldestRelease.OF_CLIENT, "mark", path.mark));
+        "version", OldestRelease.OF_CLIENT, "mark", path.mark, "binary", true));
     flush();
   }
 

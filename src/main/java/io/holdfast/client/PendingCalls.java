@@ -226,7 +226,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     BridgeLink link = path.link;
     long now = path.nowMs();
     try {
-      CallFrames.call(link.out(), data, waiting.number, now);
+      CallFrames.call(link.out(), data, waiting.number, now, link.welcome());
     } catch (FrameOutput.FrameTooLong e) {
       refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
           + ", the limit of a frame"));

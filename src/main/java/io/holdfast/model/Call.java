@@ -128,6 +128,11 @@ public abstract class Call {
     return RequestResults.refusalOf(this, result);
   }
 
+  /** Whether the result reaches the caller without becoming JSON on the way, in which bytes take a third more. */
+  public boolean isBinary() {
+    return false;
+  }
+
   /**
    * Whether the caller confirms answers that contain something that the call has removed. If its session ends before
    * that, the object has it again.

@@ -29,6 +29,11 @@ public class PromisedCall extends Call {
       }
 
       @Override
+      public boolean isBinary() {
+        return original.isBinary();
+      }
+
+      @Override
       public boolean mayHaveCopies() {
         return super.mayHaveCopies() || original.mayHaveCopies();
       }

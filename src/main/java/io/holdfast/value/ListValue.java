@@ -6,7 +6,8 @@ import java.util.List;
 /** A list. Unhashable, as in Python. The value owns the given list: do not change it afterwards. */
 public record ListValue(List<Value> items) implements Value {
   public ListValue(List<Value> items) {
-    this.items = items instanceof RecordItems ? items : Collections.unmodifiableList(items);
+    this.items = items instanceof RecordItems || items instanceof PackedNumbers ? items
+        : Collections.unmodifiableList(items);
   }
 
   @Override

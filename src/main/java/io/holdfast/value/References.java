@@ -22,7 +22,7 @@ public final class References {
     for (Value next = value; next != null; next = left.poll()) {
       if (next instanceof RefValue reference) {
         found.accept(reference);
-      } else {
+      } else if (PackedNumbers.arrayOf(next) == null) {
         parts(next, push);
       }
     }

@@ -28,11 +28,15 @@ final class StrictUtf8Factory extends JsonFactory {
   /** @throws CharacterCodingException when the bytes are not UTF-8 */
   @Override
   public JsonParser createParser(byte[] data, int offset, int length) throws IOException {
+    return createParser(decode(data, offset, length));
+  }
+
+  static String decode(byte[] data, int offset, int length) throws CharacterCodingException {
     String text = new String(data, offset, length, StandardCharsets.UTF_8);
     if (text.indexOf('\ufffd') >= 0) { // said so in the bytes, or stands for what could not be decoded
       StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data, offset, length));
     }
-    return createParser(text);
+    return text;
   }
 
   /** Python's text may have half of a surrogate pair. Jackson refuses its escape in a name, but takes the character. */

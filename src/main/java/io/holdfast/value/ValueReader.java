@@ -68,8 +68,11 @@ final class ValueReader {
   }
 
   private static Value object(JsonParser in, int depth) throws IOException {
-    ValueJson.requireDepth(depth);
     String key = in.nextFieldName();
+    if (FrameTail.isBehind(in) && FrameTail.KEY.equals(key)) {
+      return FrameTail.read(in, depth);
+    }
+    ValueJson.requireDepth(depth);
     if (key == null) {
       return EMPTY_DICT;
     }

@@ -15,10 +15,12 @@ final class ValueWriter {
 
   static void write(JsonGenerator out, Value value, int depth) throws IOException {
     if (value instanceof StringValue string) {
-      text(out, string.value());
+      if (string.value().length() < FrameTail.SHORTEST || !FrameTail.write(out, value)) {
+        text(out, string.value());
+      }
     } else if (value instanceof IntValue number) {
       integer(out, number.value());
-    } else if (JsonSplicer.write(out, value, depth)) {
+    } else if (JsonSplicer.write(out, value, depth) || isLong(value, depth) && FrameTail.write(out, value)) {
       return;
     } else if (value instanceof DictValue dict) {
       dict(out, dict.entries(), depth);
@@ -33,6 +35,12 @@ final class ValueWriter {
     } else {
       tagged(out, value, depth);
     }
+  }
+
+  /** Whether these are many bytes, or a long list that is not too deep. */
+  private static boolean isLong(Value value, int depth) {
+    return value instanceof ListValue list ? list.items().size() >= PackedNumbers.FEWEST && depth < ValueJson.MAX_DEPTH
+        : value instanceof BytesValue bytes && bytes.value().length >= FrameTail.SHORTEST;
   }
 
   private static void integer(JsonGenerator out, long number) throws IOException {
@@ -60,15 +68,21 @@ final class ValueWriter {
 
   /** Python's text may contain half a surrogate pair. UTF-8 has no bytes for it, so JSON needs an escape. */
   private static void escapeIfNeeded(JsonGenerator out, String text) {
+    if (hasLoneSurrogate(text)) {
+      out.setHighestNonEscapedChar(LAST_OF_ASCII);
+    }
+  }
+
+  static boolean hasLoneSurrogate(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
         if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
-          out.setHighestNonEscapedChar(LAST_OF_ASCII);
-          return;
+          return true;
         }
         i++;
       }
     }
+    return false;
   }
 
   private static void items(JsonGenerator out, Collection<Value> items, int depth) throws IOException {

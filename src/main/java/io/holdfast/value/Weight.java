@@ -72,12 +72,19 @@ public final class Weight {
         ? AROUND_VALUE + own(value) : new Scale(Integer.MAX_VALUE, AROUND_VALUE).add(value);
   }
 
-  /** Passes on the value and all that it contains, however deep. A part comes as often as it is reached. */
-  public static void forEachPart(Value value, Consumer<Value> each) {
+  /** Passes on the texts and bytes that the value is or contains, however deep, as often as each is reached. */
+  public static void forEachTextOrBytes(Value value, Consumer<Value> each) {
     Deque<Value> unopened = new ArrayDeque<>(4);
-    for (Value next = value; next != null; next = unopened.poll()) {
-      each.accept(next);
-      References.parts(next, unopened::push);
+    Consumer<Value> meet = part -> {
+      if (part instanceof StringValue || part instanceof BytesValue) {
+        each.accept(part);
+      } else if (!(part instanceof IntValue || part instanceof FloatValue) && PackedNumbers.arrayOf(part) == null) {
+        unopened.push(part);
+      }
+    };
+    meet.accept(value);
+    while (!unopened.isEmpty()) {
+      References.parts(unopened.pop(), meet);
     }
   }
 
@@ -108,6 +115,8 @@ public final class Weight {
       long kept = aroundEach == 0 ? kept(value) : UNKNOWN;
       if (kept != UNKNOWN) {
         weight += kept;
+      } else if (value instanceof ListValue list && list.items() instanceof PackedNumbers numbers) {
+        weight += (1L + numbers.size()) * (aroundEach + SCALAR); // as if they were values: replicas must agree
       } else if (weight < enough) {
         weight += aroundEach + own(value);
         depth++;
@@ -119,7 +128,7 @@ public final class Weight {
     /** Takes a part of the value that is being opened. */
     @Override
     public void accept(Value part) {
-      if (part instanceof StringValue || part instanceof IntValue) {
+      if (part instanceof StringValue || part instanceof IntValue || part instanceof FloatValue) {
         weight += aroundEach + own(part);
       } else if (depth < MOST_RECURSION) {
         open(part);

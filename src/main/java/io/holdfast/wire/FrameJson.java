@@ -4,9 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import io.holdfast.value.FrameTail;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.ValueJson;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -46,16 +49,24 @@ public final class FrameJson {
    * @throws MalformedValue when the frame is not valid JSON, or the reader does not find a value where it expects one
    */
   public static void read(byte[] bytes, int offset, int length, TokenReader reader) {
-    try (JsonParser in = REMEMBERING.createParser(bytes, offset, length)) {
-      reader.read(in);
+    ByteBuffer tail = tailOf(bytes, offset, length);
+    int json = tail == null ? length : length - tail.remaining() - 1;
+    try (JsonParser in = REMEMBERING.createParser(bytes, offset, json)) {
+      reader.read(tail == null ? in : FrameTail.behind(in, tail));
       return;
     } catch (IOException e) {
       // a name too long to be remembered, half of a surrogate pair in a name, or a mistake: the next parser tells
     }
-    try (JsonParser in = ValueJson.FACTORY.createParser(bytes, offset, length)) {
-      reader.read(in);
+    try (JsonParser in = ValueJson.FACTORY.createParser(bytes, offset, json)) {
+      reader.read(tail == null ? in : FrameTail.behind(in, tail));
     } catch (IOException e) {
       throw ValueJson.malformed(e);
     }
+  }
+
+  /** What follows the first zero byte, which JSON cannot contain. Null if the frame has none. */
+  public static ByteBuffer tailOf(byte[] bytes, int offset, int length) {
+    int zero = Unpooled.wrappedBuffer(bytes).indexOf(offset, offset + length, (byte) 0);
+    return zero < 0 ? null : ByteBuffer.wrap(bytes, zero + 1, offset + length - zero - 1).slice();
   }
 }

@@ -3,6 +3,7 @@ package io.holdfast.wire;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.value.BoolValue;
+import io.holdfast.value.FrameTail;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -30,7 +32,7 @@ import org.jetbrains.annotations.ApiStatus;
  * an array that grows would need a multiple of its size in one place.
  */
 @ApiStatus.Internal
-public final class FrameOutput extends OutputStream {
+public final class FrameOutput extends OutputStream implements FrameTail.Sink {
   private static final byte[] NOTHING = {};
   private static final int SMALLEST = 256;
   /** Enough for the end of a frame, which would otherwise double the array after a long value. */
@@ -49,6 +51,8 @@ public final class FrameOutput extends OutputStream {
     }
   }
 
+  private enum TailUse { NONE, WITHOUT_NUMBERS, OPEN, HAS_NUMBERS }
+
   private final int limit;
   private final List<ByteBuf> pieces = new ArrayList<>(0); // full, before the one that is being filled
   private int piecesSize;
@@ -60,6 +64,9 @@ public final class FrameOutput extends OutputStream {
   private int startPieces;
   private int startSize; // of everything before it
   private int expected;
+  private TailUse tailUse = TailUse.NONE; // of the frame that is being written
+  private final List<ByteBuffer> tail = new ArrayList<>(0);
+  private int tailSize;
 
   /** @param limit the greatest length of a frame, in bytes, without its header */
   public FrameOutput(int limit) {
@@ -93,8 +100,71 @@ public final class FrameOutput extends OutputStream {
     return this;
   }
 
+  /**
+   * Writes a whole frame, whose long values may go into a {@link FrameTail}.
+   *
+   * @param isBinary whether the receiver reads tails
+   * @throws FrameTooLong when it does not fit, and is then removed
+   */
+  public void frame(boolean isBinary, Consumer<FrameOutput> json) {
+    tailUse = isBinary ? TailUse.OPEN : TailUse.NONE;
+    try {
+      json.accept(begin());
+      end();
+    } catch (FrameTooLong e) {
+      if (tailUse != TailUse.HAS_NUMBERS) {
+        throw e;
+      }
+      tailUse = TailUse.WITHOUT_NUMBERS; // their digits may be shorter
+      json.accept(begin());
+      end();
+    } finally {
+      tailUse = TailUse.NONE;
+    }
+  }
+
+  @Override
+  public boolean takesTail(boolean ofNumbers) {
+    tailUse = ofNumbers && tailUse == TailUse.OPEN ? TailUse.HAS_NUMBERS : tailUse;
+    return ofNumbers ? tailUse == TailUse.HAS_NUMBERS : tailUse != TailUse.NONE;
+  }
+
+  @Override
+  public int addToTail(ByteBuffer part) {
+    if ((long) tailSize + part.remaining() > limit) {
+      throw tooLong();
+    }
+    tail.add(part);
+    tailSize += part.remaining();
+    return tailSize - part.remaining();
+  }
+
+  /** Long parts are not copied. */
+  private void writeTail() {
+    if (length() + 1L + tailSize > limit) {
+      throw tooLong();
+    }
+    raw('\0');
+    for (ByteBuffer part : tail) {
+      if (part.remaining() < STEP) {
+        write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+      } else {
+        pieces.add(Unpooled.wrappedBuffer(bytes, 0, size));
+        pieces.add(Unpooled.wrappedBuffer(part));
+        piecesSize += size + part.remaining();
+        bytes = new byte[0];
+        size = 0;
+      }
+    }
+    tail.clear();
+    tailSize = 0;
+  }
+
   /** Ends the frame and writes its length. */
   public void end() {
+    if (!tail.isEmpty()) {
+      writeTail();
+    }
     int length = length();
     if (length > limit) {
       throw tooLong();
@@ -118,6 +188,8 @@ public final class FrameOutput extends OutputStream {
     }
     bytes = startBytes;
     size = start;
+    tail.clear();
+    tailSize = 0;
   }
 
   /** Writes a whole frame from existing JSON. */
@@ -257,7 +329,8 @@ public final class FrameOutput extends OutputStream {
   public FrameOutput value(Value value) {
     if (value instanceof IntValue number && number.value() >= -GREATEST_PLAIN && number.value() <= GREATEST_PLAIN) {
       return number(number.value());
-    } else if (value instanceof StringValue string) {
+    } else if (value instanceof StringValue string
+        && (tailUse == TailUse.NONE || string.value().length() < FrameTail.SHORTEST)) {
       if (string.value().length() > limit) {
         throw tooLong();
       }

@@ -29,6 +29,9 @@ final class HostileFrames {
           + "\"args\":{\"limit\":3}}}",
       "{\"body\":{\"op\":\"get\"},\"address\":\"holdfast.object.fuzz\",\"type\":\"send\",\"replyAddress\":\"late\"}",
       "{\"type\":\"send\",\"address\":\"holdfast.cancel\",\"replyAddress\":\"c\",\"body\":{\"call\":7}}",
+      "{\"type\":\"send\",\"address\":\"holdfast.object.fuzz\",\"replyAddress\":\"r\",\"body\":{\"op\":\"add\","
+          + "\"args\":[{\"$tail\":[\"floats\",0,8]},{\"$tail\":[\"text\",8,4]}]}}\u000001234567text",
+      "{\"type\":\"publish\",\"address\":\"news\",\"body\":{\"$tail\":[\"bytes\",0,4]}}\u0000tail",
       "{\"type\":\"register\",\"address\":\"news\",\"headers\":{\"a\":\"b\"}}",
       "{\"type\":\"unregister\",\"address\":\"news\"}",
       "{\"type\":\"publish\",\"address\":\"news\",\"body\":{\"x\":[1,2.5,\"\\u00e9\",null,true,"

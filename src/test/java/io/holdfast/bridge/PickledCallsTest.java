@@ -108,7 +108,7 @@ class PickledCallsTest extends BridgeHost {
   }
 
   private static Value firstArgument(PickledValues reader, String base64) {
-    return reader.arguments(ByteBuffer.wrap(base64.getBytes(StandardCharsets.US_ASCII))).value(0);
+    return reader.arguments(ByteBuffer.wrap(base64.getBytes(StandardCharsets.US_ASCII)), null).value(0);
   }
 
   private static String written(Value value) {

@@ -307,10 +307,10 @@ class ClusterTest {
     byte[] most = new byte[8 << 20];
     assertThat(await(TestCall.call(second, "sized", "length", most), "a large argument"))
         .isEqualTo(Value.of(most.length));
-    assertThatThrownBy(() -> await(TestCall.call(second, "sized", "length", new byte[13 << 20]),
+    assertThatThrownBy(() -> await(TestCall.call(second, "sized", "length", new byte[17 << 20]),
         "too large an argument"))
         .isInstanceOf(TooLarge.class).hasMessageContaining(String.valueOf(Outbox.LONGEST_FRAME));
-    assertThatThrownBy(() -> await(TestCall.call(second, "sized", "bytes", 13 << 20), "too large an answer"))
+    assertThatThrownBy(() -> await(TestCall.call(second, "sized", "bytes", 17 << 20), "too large an answer"))
         .isInstanceOf(TooLarge.class);
   }
 
@@ -321,6 +321,8 @@ class ClusterTest {
     assertThatThrownBy(() -> await(TestCall.call(second, "long-items", "get"), "get from another node"))
         .isInstanceOf(TooLarge.class).hasMessageContaining("had no effect");
     assertThat(await(TestCall.call(second, "long-items", "size"), "size")).isEqualTo(Value.of(1));
+    Value item = await(await(SharedObjects.connect(second.vertx())).call("long-items", "get"));
+    assertThat(item).as("for a caller that needs no JSON").isEqualTo(Value.of(new byte[13 << 20]));
   }
 
   /** Calls another object, which may call back. */

@@ -32,11 +32,13 @@ public final class CallFrames {
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws io.holdfast.value.MalformedValue when an argument is nested too deep; nothing is left of it then
    */
-  public static void call(FrameOutput out, CallData call, long number, long nowMs) {
+  public static void call(FrameOutput out, CallData call, long number, long nowMs, Welcome host) {
     String name = call.target().name();
-    out.begin().raw(SEND).text(name.isEmpty() ? OBJECTS : OBJECT + name).raw(REPLY).number(number).raw(BODY);
-    CallFields.write(out, call, nowMs);
-    out.raw('}').end();
+    out.frame(host.isBinary(), json -> {
+      json.raw(SEND).text(name.isEmpty() ? OBJECTS : OBJECT + name).raw(REPLY).number(number).raw(BODY);
+      CallFields.write(json, call, nowMs);
+      json.raw('}');
+    });
   }
 
   public static void cancel(FrameOutput out, long number) {

@@ -77,7 +77,7 @@ public final class SocketLoan {
     }
     FrameOutput out = new FrameOutput(frameLimit);
     try {
-      CallFrames.call(out, call.data(), number, nowMs);
+      CallFrames.call(out, call.data(), number, nowMs, welcome);
     } catch (FrameOutput.FrameTooLong | MalformedValue | IllegalArgumentException e) {
       return false;
     }

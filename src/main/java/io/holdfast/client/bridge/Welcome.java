@@ -13,18 +13,19 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param isInCluster then the host may refuse a call that another host has run before
  * @param node the id of the host in its cluster; empty if it has none
+ * @param isBinary whether the host reads the tails of frames
  * @param mostCalls how many unanswered calls the host accepts at a time
  */
 @ApiStatus.Internal
 public record Welcome(String session, byte[] secret, long leaseMs, boolean isResumed, boolean isInCluster,
-    Optional<String> node, long mostCalls, long spareCalls) {
+    Optional<String> node, long mostCalls, long spareCalls, boolean isBinary) {
 
   /** @throws IllegalArgumentException if the session, its secret or the number of spare calls is missing */
   public static Welcome of(DictValue answer) {
     return new Welcome(text(answer, "session"), bytes(answer, "secret"), integer(answer, "lease", 0),
         isSet(answer, "resumed"), isSet(answer, "cluster"),
         answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty(),
-        integer(answer, "calls", Long.MAX_VALUE), integer(answer, "spare_calls"));
+        integer(answer, "calls", Long.MAX_VALUE), integer(answer, "spare_calls"), isSet(answer, "binary"));
   }
 
   private static boolean isSet(DictValue dict, String key) {

@@ -98,6 +98,11 @@ public final class ClientCall extends Call {
   }
 
   @Override
+  public boolean isBinary() {
+    return true;
+  }
+
+  @Override
   public HoldfastException refusalOf(Value result) {
     TakingCall taker = request.terms().taker();
     if (taker != null && taker.isCancelled()) {

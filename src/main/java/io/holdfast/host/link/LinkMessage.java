@@ -44,7 +44,8 @@ import java.util.function.Consumer;
  * {"type": "cancel", "id": 7}
  * </pre>
  *
- * <p>The number is the one that the node which makes the call gave it.
+ * <p>The number is the one that the node which makes the call gave it. A call or a result with {@code "binary": true}
+ * says that its sender reads the tails of frames.
  */
 final class LinkMessage {
   static final String CALL = "call";
@@ -73,14 +74,17 @@ final class LinkMessage {
   private static final byte[] TYPE = Json.ascii("{\"type\":");
   // The parts of the two usual frames, and room for most of them.
   private static final byte[] CALL_ID = Json.ascii("{\"type\":\"" + CALL + "\",\"id\":");
+  private static final byte[] KEYED_CALL_ID = Json.ascii("{\"type\":\"" + KEYED_CALL + "\",\"id\":");
   private static final byte[] RESULT_ID = Json.ascii("{\"type\":\"" + RESULT + "\",\"id\":");
+  private static final byte[] BINARY = Json.ascii(",\"binary\":true");
+  private static final byte[] CALLER_BINARY = Json.ascii(",\"caller_binary\":true");
   private static final byte[] CONFIRMS = Json.ascii(",\"confirms\":true");
   private static final byte[] OBJECT_FIELD = Json.ascii(",\"object\":");
   private static final byte[] SESSION_FIELD = Json.ascii(",\"session\":");
   private static final byte[] CALL_FIELD = Json.ascii(",\"call\":");
   private static final byte[] RESULT_FIELD = Json.ascii(",\"result\":");
-  private static final int CALL_BYTES = 352;
-  private static final int RESULT_BYTES = 112;
+  private static final int CALL_BYTES = 392;
+  private static final int RESULT_BYTES = 128;
 
   private final CallFields fields = new CallFields();
   private String object = "";
@@ -98,6 +102,10 @@ final class LinkMessage {
   boolean mayHaveRun;
   /** Of a call: {@link Call#confirms}. Of a result: {@link Call#isToConfirm}. */
   boolean confirms;
+  /** Whether the node that has sent it reads tails. */
+  boolean isBinary;
+  /** Of a call: {@link Call#isBinary}. */
+  boolean isCallerBinary;
   /** Of a call: {@link Call#mayHaveCopies}. */
   boolean isCopy;
   /** Of a call: {@link Call#author}. */
@@ -117,12 +125,22 @@ final class LinkMessage {
 
   /**
    * @param nowMs the time on the clock of the call's deadline: clocks differ, so the message has the time left
+   * @param isBinary whether the other node is known to read tails
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws MalformedValue when an argument is nested too deep
    */
-  static Buffer call(long id, Call made, long nowMs) {
+  static Buffer call(long id, Call made, long nowMs, boolean isBinary) {
+    FrameOutput out = new FrameOutput(Outbox.LONGEST_FRAME, CALL_BYTES);
+    out.frame(isBinary, json -> call(json, id, made, nowMs));
+    return out.take();
+  }
+
+  private static void call(FrameOutput out, long id, Call made, long nowMs) {
     CallData call = made.data();
-    FrameOutput out = call.idempotencyKey() == null ? begin(CALL_ID, id, CALL_BYTES) : begin(KEYED_CALL, id);
+    out.raw(call.idempotencyKey() == null ? CALL_ID : KEYED_CALL_ID).number(id).raw(BINARY);
+    if (made.isBinary()) {
+      out.raw(CALLER_BINARY);
+    }
     confirms(out, made.confirms()).raw(OBJECT_FIELD).text(call.target().name());
     if (call.caller().session() != null) {
       out.raw(SESSION_FIELD).text(call.caller().session());
@@ -142,7 +160,7 @@ final class LinkMessage {
       field(out, "may").value(made.rights().toValue());
     }
     CallFields.write(out.raw(CALL_FIELD), call, nowMs);
-    return end(out);
+    out.raw('}');
   }
 
   /** @param at the node that has the object; null if this one does not know */
@@ -165,8 +183,11 @@ final class LinkMessage {
   }
 
   /** Throws as {@link #call}. */
-  static Buffer result(long id, Value result, boolean toConfirm) {
-    return end(confirms(begin(RESULT_ID, id, RESULT_BYTES), toConfirm).raw(RESULT_FIELD).value(result));
+  static Buffer result(long id, Value result, boolean toConfirm, boolean isBinary) {
+    FrameOutput out = new FrameOutput(Outbox.LONGEST_FRAME, RESULT_BYTES);
+    out.frame(isBinary, json ->
+        confirms(json.raw(RESULT_ID).number(id).raw(BINARY), toConfirm).raw(RESULT_FIELD).value(result).raw('}'));
+    return out.take();
   }
 
   private static FrameOutput confirms(FrameOutput out, boolean isSo) {
@@ -182,10 +203,6 @@ final class LinkMessage {
 
   private static FrameOutput begin(String type, long id) {
     return field(new FrameOutput(Outbox.LONGEST_FRAME).begin().raw(TYPE).text(type), "id").number(id);
-  }
-
-  private static FrameOutput begin(byte[] head, long id, int expectedBytes) {
-    return new FrameOutput(Outbox.LONGEST_FRAME, expectedBytes).begin().raw(head).number(id);
   }
 
   private static FrameOutput field(FrameOutput out, String name) {
@@ -245,6 +262,8 @@ final class LinkMessage {
   private boolean scan(JsonScanner in) {
     boolean isCall = in.skip(CALL_ID);
     long number = isCall || in.skip(RESULT_ID) ? in.number() : JsonScanner.NONE;
+    boolean readsTails = in.skip(BINARY);
+    boolean callerReadsTails = in.skip(CALLER_BINARY);
     boolean toConfirm = in.skip(CONFIRMS);
     if (number == JsonScanner.NONE || !(isCall ? scanCall(in) : scanResult(in))) {
       return false;
@@ -252,6 +271,8 @@ final class LinkMessage {
     type = isCall ? CALL : RESULT;
     id = number;
     confirms = toConfirm;
+    isBinary = readsTails;
+    isCallerBinary = callerReadsTails;
     return true;
   }
 
@@ -286,6 +307,8 @@ final class LinkMessage {
         case "at" -> at = in.getText();
         case "of" -> unknown = in.getText();
         case "confirms" -> confirms = in.getBooleanValue();
+        case "binary" -> isBinary = in.getBooleanValue();
+        case "caller_binary" -> isCallerBinary = in.getBooleanValue();
         case "copy" -> isCopy = in.getBooleanValue();
         case "ran" -> mayHaveRun = in.getBooleanValue();
         case "by" -> {

@@ -20,12 +20,14 @@ public final class NodeCall extends Call {
   private final RemoteNode from;
   private final long id;
   private final boolean confirms;
+  private final boolean isBinary;
 
-  NodeCall(RemoteNode from, long id, CallData data, boolean confirms) {
+  NodeCall(RemoteNode from, long id, CallData data, boolean confirms, boolean isBinary) {
     super(data);
     this.from = from;
     this.id = id;
     this.confirms = confirms;
+    this.isBinary = isBinary;
   }
 
   @Override
@@ -33,12 +35,17 @@ public final class NodeCall extends Call {
     return confirms;
   }
 
+  @Override
+  public boolean isBinary() {
+    return isBinary;
+  }
+
   /** The node that makes the call. */
   public String from() {
     return from.id();
   }
 
-  /** Whether the answer fits a frame. */
+  /** Whether the answer fits a frame, also in the form in which the other node passes it on. */
   @Override
   public HoldfastException refusalOf(Value result) {
     HoldfastException ofActor = super.refusalOf(result);
@@ -46,7 +53,7 @@ public final class NodeCall extends Call {
       return ofActor;
     }
     try {
-      LinkMessage.result(id, result, true);
+      LinkMessage.result(id, result, true, isBinary);
       return null;
     } catch (FrameTooLong | MalformedValue e) {
       return new TooLarge(this + " had no effect: its answer is " + e.getMessage() + ", the limit between nodes. Ask "
@@ -71,7 +78,8 @@ public final class NodeCall extends Call {
     }
     Buffer frame;
     try {
-      frame = failure == null ? LinkMessage.result(id, result, isToConfirm()) : LinkMessage.failure(id, failure);
+      frame = failure == null ? LinkMessage.result(id, result, isToConfirm(), from.isBinary())
+          : LinkMessage.failure(id, failure);
     } catch (FrameTooLong | MalformedValue e) {
       frame = LinkMessage.failure(id, new TooLarge(this + " has run, but its answer is " + e.getMessage()
           + ", the limit between nodes; request it in parts"));

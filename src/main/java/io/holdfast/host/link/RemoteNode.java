@@ -86,6 +86,7 @@ public final class RemoteNode {
   private volatile long lastIncoming;
   private volatile long lastThatMayRun = Long.MAX_VALUE; // of the outgoing calls
   private boolean hasAnswered;
+  private volatile boolean isBinary; // as its latest call or result has said
   private volatile String gone; // who has left the cluster, "this node" or "that node"; null while both are there
 
   /**
@@ -110,6 +111,11 @@ public final class RemoteNode {
   /** The id of the other node. */
   String id() {
     return node;
+  }
+
+  /** Whether the other node is known to read the tails of frames. */
+  boolean isBinary() {
+    return isBinary;
   }
 
   /** Whether an answer has come since this was last asked. */
@@ -158,7 +164,7 @@ public final class RemoteNode {
     long nowMs = clock.nowMs();
     Buffer frame;
     try {
-      frame = LinkMessage.call(id, call, nowMs);
+      frame = LinkMessage.call(id, call, nowMs, isBinary);
     } catch (MalformedValue e) {
       call.fail(new BadArguments("an argument of " + call + " cannot be sent: " + e.getMessage()));
       return;
@@ -193,6 +199,7 @@ public final class RemoteNode {
     hasAnswered |= LinkMessage.isAnswer(message.type);
     switch (message.type) {
       case LinkMessage.RESULT -> answered(id, sent -> {
+        isBinary = message.isBinary;
         if (message.confirms) {
           sent.call.toConfirm();
         }
@@ -308,7 +315,8 @@ public final class RemoteNode {
 
   /** A call of the other node, which is under way here until it is answered. */
   NodeCall newCall(LinkMessage message) {
-    NodeCall call = new NodeCall(this, message.id, message.call, message.confirms);
+    isBinary = message.isBinary;
+    NodeCall call = new NodeCall(this, message.id, message.call, message.confirms, message.isCallerBinary);
     call.madeBy(message.author);
     call.passesWith(message.rights);
     if (message.isCopy) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Iteration;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.PackedNumbers;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.UnsuitableValue;
@@ -171,6 +172,10 @@ final class CollectionConversions {
 
   static Conversion array(Class<?> itemType, Conversion item) {
     return Conversion.of("a list, each item " + item.expects(), value -> {
+      Object packed = PackedNumbers.arrayOf(value);
+      if (packed != null && packed.getClass().getComponentType() == itemType) {
+        return packed instanceof double[] doubles ? doubles.clone() : ((long[]) packed).clone();
+      }
       Collection<Value> items = Conversion.items(value);
       Object array = Array.newInstance(itemType, items.size());
       int i = 0;
@@ -182,6 +187,12 @@ final class CollectionConversions {
     }, array -> {
       int length = Array.getLength(array);
       ResultLimit limit = ResultLimit.current();
+      if (length >= PackedNumbers.FEWEST && (array instanceof double[] || array instanceof long[])) {
+        limit.capacityFor(length);
+        limit.add((long) length * Long.BYTES);
+        return array instanceof double[] doubles ? PackedNumbers.list(doubles.clone())
+            : PackedNumbers.list(((long[]) array).clone());
+      }
       List<Value> items = new ArrayList<>(limit.capacityFor(length));
       for (int i = 0; i < length; i++) {
         items.add(limit.count(item.toValue(Array.get(array, i)), ResultLimit.ITEM));

@@ -51,11 +51,10 @@ public final class WaitingBytes {
       }
       List<Part> parts = new ArrayList<>();
       for (int i = 0; i < arguments.size(); i++) {
-        Weight.forEachPart(arguments.value(i), part -> {
-          Object identity = part instanceof StringValue text ? text.value()
-              : part instanceof BytesValue some ? some.value() : null;
-          if (identity != null && Weight.inHeap(part) >= SHAREABLE_BYTES) {
-            parts.add(new Part(identity, Weight.inHeap(part)));
+        Weight.forEachTextOrBytes(arguments.value(i), part -> {
+          long size = Weight.inHeap(part);
+          if (size >= SHAREABLE_BYTES) {
+            parts.add(new Part(part instanceof StringValue text ? text.value() : ((BytesValue) part).value(), size));
           }
         });
       }

@@ -30,8 +30,8 @@ class LinkMessageTest {
     long seed = Seeds.of(1);
     Random random = new Random(seed);
     for (int i = 0; i < 30_000; i++) {
-      Buffer written = random.nextBoolean() ? LinkMessage.call(i, call(random), 0)
-          : LinkMessage.result(i, any(VALUES, random), random.nextBoolean());
+      Buffer written = random.nextBoolean() ? LinkMessage.call(i, call(random), 0, false)
+          : LinkMessage.result(i, any(VALUES, random), random.nextBoolean(), false);
       String frame = written.getString(Integer.BYTES, written.length());
       for (int changes = random.nextInt(3); changes > 0; changes--) {
         int at = random.nextInt(frame.length() + 1);
@@ -60,7 +60,7 @@ class LinkMessageTest {
     List<Object> all = new ArrayList<>();
     LinkMessage.readAll(Buffer.buffer().appendInt(bytes.length).appendBytes(bytes), 0, message -> {
       all.addAll(Arrays.asList(message.type, message.id, message.result, message.confirms, message.isCopy,
-          message.failure == null));
+          message.isBinary, message.failure == null));
       CallData call = message.call;
       if (call != null) {
         all.addAll(Arrays.asList(call.target(), call.operation(), call.caller(), call.deadlineMs()));

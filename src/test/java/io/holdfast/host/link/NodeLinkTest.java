@@ -92,6 +92,32 @@ class NodeLinkTest {
   }
 
   @Test
+  void longValuesGoIntoTailsOnceTheOtherNodeHasSaidThatItReadsThem() {
+    List<Boolean> tails = new CopyOnWriteArrayList<>();
+    vertx.eventBus().addOutboundInterceptor((DeliveryContext<Object> delivery) -> {
+      tails.add(delivery.body().toString().contains("$tail"));
+      delivery.next();
+    });
+    String text = "\"é".repeat(1_000);
+    for (int i = 0; i < 2; i++) {
+      assertThat(await(asking.ask("answering", new Echo(text)))).isEqualTo(text);
+    }
+    assertThat(tails).containsExactly(false, true, true, true);
+  }
+
+  @Test
+  void aNodeThatHasNotSaidSoGetsJson() {
+    List<String> answers = new CopyOnWriteArrayList<>();
+    await(vertx.eventBus().<Buffer>consumer("holdfast.host.plain", answer -> answers.add(answer.body().toString()))
+        .completion());
+    String call = "{\"type\":\"call\",\"id\":1,\"object\":\"queue\",\"call\":{\"op\":\"get\"}}";
+    new BusTransport(vertx, "plain").send("answering", Buffer.buffer().appendInt(call.length()).appendString(call));
+    arrived(1).succeed(Value.of("x".repeat(1_000)));
+    until("the answer arrives", () -> !answers.isEmpty());
+    assertThat(answers.getFirst()).endsWith("x\"}");
+  }
+
+  @Test
   void aCallArrivesAsItWasSentAndItsAnswerComesBack() {
     TestCall call = forward("queue", "put");
     Call there = arrived(1);
@@ -229,7 +255,7 @@ class NodeLinkTest {
   @Test
   void anAnswerThatCannotLeaveIsSentAgain() {
     TestCall asked = new TestCall("queue", "get", Caller.anonymous(), Call.NO_DEADLINE);
-    vertx.eventBus().send("holdfast.host.answering", LinkMessage.call(7, asked, 0),
+    vertx.eventBus().send("holdfast.host.answering", LinkMessage.call(7, asked, 0, false),
         new DeliveryOptions().addHeader("from", "deaf"));
     arrived(1).succeed(Value.of("an item"));
     await(answering.ask("answering", new Echo("")), "the link's context, behind the sending");
