@@ -240,7 +240,7 @@ class Connection:
         """Sends a posted call as soon as the host has room for it."""
         lanes = self.lanes
         if (lanes.counted or not self.writable or len(self.session.pending) >= lanes.most_calls
-                or len(call.rest) > SMALL_BYTES):
+                or call.size > SMALL_BYTES):
             lanes.add(call)
             self.go_on(call)
         else:

@@ -47,7 +47,7 @@ class AsyncListeners(Listeners):
 
     def holds_back(self, call: Call) -> bool:
         """Returns true if the call has to wait, and is sent from here."""
-        is_finished = type(call.rest) is str
+        is_finished = not isinstance(call.rest, _Unfinished)
         if is_finished and (not self._waiting or call.op in ("$listeners", "$events")):
             return False
         root = root_of(call.name)

@@ -70,7 +70,7 @@ class Proxy:
         return self
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
-        return self._run(op, f'","args":{encoded(args)}{self._tail}' if args else '"' + self._tail, args)
+        return self._run(op, '","args":' + encoded(args) + self._tail if args else '"' + self._tail, args)
 
     def _send(self, op: str, arguments: str) -> Answer[Any]:
         return self._run(op, '","args":' + arguments + self._tail)

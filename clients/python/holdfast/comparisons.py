@@ -15,7 +15,7 @@ from typing import Any, Callable, Dict, Generator, Iterator, List, Optional, Seq
 from .actor_names import proxy_type
 from .errors import Cancelled, CannotCompare, HoldfastError, NoSuchObject, ObjectGone, Outage, StaleToken, Timeout
 from .own_equality import class_like_plain_in, class_with_own_order_in, equal_no_other_data, name_of, unusual_class_in
-from .values import PLAIN, Opener, Reference, encoded, pickled
+from .values import PLAIN, Opener, Reference, as_json, encoded, pickled
 
 MOST_ITEMS = 100_000  # that the client reads of a list for one search
 PREFIXES = (64, 4_096, MOST_ITEMS + 1)  # of a list. Each read is a snapshot, which pages would not be
@@ -308,7 +308,7 @@ def _search(op: str, item: Any, start: Any = 0, stop: Any = sys.maxsize) -> Step
 
 def _new_attempt(stored: Args, tried: Optional[str]) -> str:
     """If the host does not find the same stored value twice, it never will."""
-    attempt = encoded(stored)
+    attempt = as_json(stored)
     if attempt == tried:
         raise _CannotKnow(_REPICKLED)
     return attempt
@@ -348,7 +348,7 @@ def _with_stored_keys(type: str, place: Place, args: Args, opener: Opener) -> St
     size = len(stored)
     with _running_their_code():
         chosen = [stored.setdefault(copy, key) for copy, key in zip(copies, keys)]
-    changed = [new for key, new in zip(keys, chosen) if new is not key and encoded((new,)) != encoded((key,))]
+    changed = [new for key, new in zip(keys, chosen) if new is not key and as_json((new,)) != as_json((key,))]
     if changed:
         if place[1] == ONE and not (yield from _read("contains", chosen[0])):
             raise _CannotKnow(_REPICKLED)

@@ -123,7 +123,7 @@ class Lanes:
                 self.sent(call)
 
     def _count(self, call: Any) -> _Lane:
-        root, size = root_of(call.name), len(call.rest)
+        root, size = root_of(call.name), call.size
         lane = self._lanes.get(root) or self._lanes.setdefault(root, _Lane(root))
         self.counted[call] = lane, size
         lane.bytes += size

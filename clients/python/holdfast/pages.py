@@ -2,7 +2,7 @@
 from typing import Any, Dict, List, Optional, Tuple
 
 from .errors import HoldfastError, TooLarge
-from .values import encoded
+from .values import as_json
 
 LONGEST_PAGE = 10_000
 READS = {"dict": ("copy", "keys", "values", "items", "reversed"), "set": ("copy", "members"),
@@ -82,4 +82,4 @@ class Pages:
 def _comparable(key: Any) -> Any:
     """The host compares instances by their contents, also if their class does not."""
     hashing: Any = type(key).__hash__
-    return (Pages, encoded((key,))) if hashing is None or hashing is object.__hash__ else key
+    return (Pages, as_json((key,))) if hashing is None or hashing is object.__hash__ else key

@@ -23,7 +23,7 @@ from .replacements import ENDING, Replacements
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
-from .values import Opener, from_json, pickle_in
+from .values import SHORTEST_TAIL, Opener, WithPickle, from_json, in_base64, pickle_in
 from .versions import OF_CLIENT, require_recent_host
 
 Address = Tuple[str, int]
@@ -122,6 +122,11 @@ class Call:
         self.deadline = None if timeout is None else self.created + timeout
 
     @property
+    def size(self) -> int:
+        """About the bytes of its arguments."""
+        return len(self.rest) + (len(self.rest.pickle) if isinstance(self.rest, WithPickle) else 0)
+
+    @property
     def name(self) -> str:
         """Of the object."""
         return self.prefix[len(SEND):].partition('"')[0].replace("holdfast.object.", "", 1)
@@ -163,6 +168,12 @@ def framed(*texts: str) -> bytes:
     return out.getvalue()
 
 
+def _with_tail(text: str, tail: bytes) -> bytes:
+    data = text.encode()
+    length = min(len(data) + 1 + len(tail), 0xffff_ffff)  # the caller refuses a longer one
+    return b"".join((length.to_bytes(4, "big"), data, b"\0", tail))
+
+
 def cancel(call: Call) -> bytes:
     return framed('%sholdfast.cancel","body":{"call":%d}}' % (SEND, call.number))
 
@@ -183,10 +194,6 @@ def _auth(number: int, body: Dict[str, Any]) -> bytes:
 
 def _proof(key: bytes, label: bytes, challenge: bytes, nonce: bytes) -> bytes:
     return hmac.new(key, label + challenge + nonce, hashlib.sha256).digest()
-
-
-def _base64(data: bytes) -> str:
-    return base64.b64encode(data).decode("ascii")
 
 
 class Frames:
@@ -222,8 +229,13 @@ class Frames:
                     self.needed = end - at
                     break
                 at = end
+                zero = data.find(0, begin, end) if length > SHORTEST_TAIL else -1
                 try:
-                    if length <= LONG_BYTES:
+                    if zero >= 0:
+                        text = data[begin:zero].decode()
+                        tail = bytes(memoryview(data)[zero + 1:end])
+                        data, at, size = data[end:], 0, size - end
+                    elif length <= LONG_BYTES:
                         text = data[begin:end].decode()
                     else:  # so that it is in memory only twice
                         text = str(memoryview(data)[begin:end], "utf-8")
@@ -235,6 +247,11 @@ class Frames:
                 del text
                 if read == 0 or not isinstance(frame, dict):
                     raise ValueError("a frame that is no JSON object")
+                if zero >= 0:
+                    if not isinstance(frame.get("body"), dict):
+                        raise ValueError("a frame with a tail that is no answer")
+                    frame["body"]["pickle"] = tail
+                    del tail
                 yield frame
         finally:
             if at < size:
@@ -273,6 +290,7 @@ class Session:
         self.ponged = 0.0  # when the host last said whether it does
         self.given_up: Optional[str] = None  # the id of a session whose holders were told that it is lost
         self.most_bytes = LONGEST_FRAME
+        self.is_binary = False  # whether the host reads a pickle behind the JSON of a frame
         self.confirmed = 0.0  # the host had the session at this time, as far as we know
         self.doubted = False  # whether holders were told that the lease may have run out since then
         self.pinged = 0.0  # when the ping was sent that is not answered; 0 if there is none
@@ -322,7 +340,7 @@ class Session:
                 self.behind.append(floor)
             floor += 1
         self.floor = floor
-        if not self.behind and call.deadline is None and len(call.rest) <= LONG_BYTES:  # nearly always
+        if not self.behind and call.deadline is None and type(call.rest) is str and len(call.rest) <= LONG_BYTES:
             digits = repr(number)
             data = (f'{call.prefix}{digits}","body":{{"op":"{call.op}{call.rest},'
                     f'"call":{digits},"floor":{digits if floor == number else floor}}}}}').encode()
@@ -336,8 +354,15 @@ class Session:
             extra = ',"open":%s' % _json(older) if older else ""
         if call.deadline is not None:
             extra += ',"timeout":%d' % max(0, (call.deadline - time.monotonic()) * 1000)
-        data = framed('%s%d","body":{"op":"%s' % (call.prefix, number, call.op), call.rest,
-                      ',"call":%d,"floor":%d%s}}' % (number, min(floor, number), extra))
+        head, rest = '%s%d","body":{"op":"%s' % (call.prefix, number, call.op), call.rest
+        end = ',"call":%d,"floor":%d%s}}' % (number, min(floor, number), extra)
+        if not isinstance(rest, WithPickle):
+            data = framed(head, rest, end)
+        elif self.is_binary:
+            data = _with_tail(head + rest + end, rest.pickle)
+        else:
+            before, field, after = rest.partition('"args":"')
+            data = framed(head, before, field, in_base64(rest.pickle), after, end)
         if len(data) - 4 > self.most_bytes:
             raise TooLarge("%s did not run: it takes %d bytes, and the host accepts %d at a time. Send less, or raise "
                            "the host's setting limits.bridge.frameBytes" % (call, len(data) - 4, self.most_bytes))
@@ -487,11 +512,11 @@ class Session:
         challenge, nonce = base64.b64decode(self._checked(hello)["challenge"]), os.urandom(32)
         require_recent_host(str(hello["body"].get("server")))
         wish: Dict[str, Any] = {
-            "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
+            "op": "prove", "nonce": in_base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
             "lease": int(settings.lease * 1000),
-            "language": "python", "version": OF_CLIENT, "mark": self.mark, "compares": True,
+            "language": "python", "version": OF_CLIENT, "mark": self.mark, "compares": True, "binary": True,
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
-            "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
+            "proof": in_base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
         if not settings.instances or settings.user is not None:  # a user gets no pickles of others
             wish["data_only"] = True
         if settings.idle is not None:
@@ -500,7 +525,7 @@ class Session:
             wish["user"] = settings.user
         if self.id is not None and not self.is_given_up:
             wish["resume"] = {"session": self.id,
-                              "proof": _base64(_proof(self.secret, b"holdfast resume 1", challenge, nonce))}
+                              "proof": in_base64(_proof(self.secret, b"holdfast resume 1", challenge, nonce))}
         asked = time.monotonic()
         self.awaits_welcome = True
         answer = yield _auth(2, wish)
@@ -519,7 +544,7 @@ class Session:
         self.mark = welcome.get("mark", self.mark)
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
-        self.most_bytes = welcome["frame"]
+        self.most_bytes, self.is_binary = welcome["frame"], welcome.get("binary") is True
         self.lanes.grant(welcome["calls"], welcome["spare_calls"])
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
         return resumed
@@ -664,8 +689,8 @@ def advice(settings: Settings, node: str, misses_leader: bool) -> Generator[byte
     @param node: the client's own host, which says that it misses the leader, or else is silent"""
     hello = yield _auth(1, {"op": "hello"})
     challenge, nonce = base64.b64decode(Session._checked(hello)["challenge"]), os.urandom(32)
-    question: Dict[str, Any] = {"op": "advise", "nonce": _base64(nonce), "node": node, "user": settings.user,
-                                "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
+    question: Dict[str, Any] = {"op": "advise", "nonce": in_base64(nonce), "node": node, "user": settings.user,
+                                "proof": in_base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
     if misses_leader:
         question["leader"] = False
     answer = Session._checked((yield _auth(2, question)))

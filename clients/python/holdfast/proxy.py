@@ -124,7 +124,7 @@ class Proxy:
         set_(self, "_asked", None)
 
     def _call(self, op: str, *args: Any) -> Any:
-        rest = f'","args":{encoded(args)}{self._tail}' if args else '"' + self._tail
+        rest = '","args":' + encoded(args) + self._tail if args else '"' + self._tail
         kind = class_to_compare(self._at, op, args) if args and rest[ARGUMENTS_AT] == '"' else None
         if kind is not None:
             if self._line.waits:
@@ -163,7 +163,7 @@ class Proxy:
         return pages.whole()
 
     def _send(self, op: str, arguments: str) -> Any:
-        return self._request(op, f'","args":{arguments}{self._tail}' if arguments else '"' + self._tail)
+        return self._request(op, '","args":' + arguments + self._tail if arguments else '"' + self._tail)
 
     def _request(self, op: str, rest: str, tries: int = MOST_MADE) -> Any:
         try:

@@ -16,6 +16,7 @@ from . import numpy_values
 
 PROTOCOL = 4  # which every supported Python reads and writes
 PLAIN = frozenset((type(None), bool, int, float, str, bytes))  # pickled without a look at what is in them
+SHORTEST_TAIL = 512  # bytes of a pickle that is sent behind the JSON of its frame; a shorter one gains nothing
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
 Find = Callable[[str, str], Any]  # the class for a module and a name in a pickle
 _text: Callable[[str], str] = json.encoder.encode_basestring_ascii  # in C, where there is such a thing
@@ -131,6 +132,25 @@ def pickle_in(body: Dict[str, Any]) -> bytes:
     return body["pickle"]  # type: ignore[no-any-return]
 
 
+class WithPickle(str):
+    """A part of a frame whose arguments are an empty text, and their pickle.
+
+    Join it to other parts only with +. It compares and counts as its text alone, so use `as_json` for that."""
+
+    pickle: bytes
+
+    def __new__(cls, text: str, data: bytes) -> "WithPickle":
+        made = super().__new__(cls, text)
+        made.pickle = data
+        return made
+
+    def __add__(self, after: str) -> "WithPickle":
+        return WithPickle(str.__add__(self, after), self.pickle)
+
+    def __radd__(self, before: str) -> "WithPickle":
+        return WithPickle(str.__add__(before, self), self.pickle)
+
+
 def encoded(arguments: Tuple[Any, ...]) -> str:
     """The arguments of a call by position, as they stand in its frame: JSON if they are simple, else a pickle."""
     parts = []
@@ -138,7 +158,7 @@ def encoded(arguments: Tuple[Any, ...]) -> str:
         kind = type(each)
         if kind is int and -_MOST_EXACT <= each <= _MOST_EXACT:
             parts.append(repr(each))
-        elif kind is str and each.isascii():
+        elif kind is str and len(each) < SHORTEST_TAIL and each.isascii():
             parts.append(_text(each))
         elif each is None:
             parts.append("null")
@@ -159,7 +179,20 @@ def pickled(arguments: Any) -> bytes:
 
 
 def _pickled(arguments: Any) -> str:
-    return '"%s"' % binascii.b2a_base64(pickled(arguments), newline=False).decode("ascii")
+    data = pickled(arguments)
+    return f'"{in_base64(data)}"' if len(data) < SHORTEST_TAIL else WithPickle('""', data)
+
+
+def in_base64(data: bytes) -> str:
+    return binascii.b2a_base64(data, newline=False).decode("ascii")
+
+
+def as_json(arguments: Tuple[Any, ...]) -> str:
+    """As `encoded`, but all in the text, for those who compare or measure it."""
+    if all(type(each) is str and each.isascii() for each in arguments):
+        return f"[{','.join(map(_text, arguments))}]"
+    text = encoded(arguments)
+    return f'"{in_base64(text.pickle)}"' if isinstance(text, WithPickle) else text
 
 
 def encoded_named(arguments: Tuple[Any, ...], named: Dict[str, Any]) -> str:

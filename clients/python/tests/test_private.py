@@ -240,8 +240,8 @@ class PrivateTest(unittest.TestCase):
         async def use():
             async with holdfast.aio.Manager() as manager:
                 jobs = manager.Queue()
-                await jobs.put(bytes(13 << 20))  # in a frame, more than other hosts take by default
-                self.assertEqual(13 << 20, len(await jobs.get()))
+                await jobs.put(bytes(17 << 20))  # in a frame, more than other hosts take by default
+                self.assertEqual(17 << 20, len(await jobs.get()))
                 await jobs.put(NoBudget("an instance"))
                 return await jobs.get()
         self.assertIsInstance(asyncio.run(use()), NoBudget)

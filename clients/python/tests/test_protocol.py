@@ -1,6 +1,8 @@
 """The core, without a host."""
+import base64
 import datetime
 import decimal
+import json
 import pickle
 import pickletools
 import subprocess
@@ -40,6 +42,32 @@ class ProtocolTest(unittest.TestCase):
                 got += frames.feed(data[at:at + size])
             self.assertEqual([{"n": number} for number in range(20)], got)
 
+    def test_a_long_pickle_follows_the_json_if_the_host_reads_that(self):
+        given = (b'\0,"incarnation":1,"holder":"x"\xff' * 100,)
+        at = session()
+        call = Call(prefix_of("c"), "set", '","args":' + values.encoded(given), None, life=9)
+        self.assertEqual(given, pickle.loads(base64.b64decode(json.loads(at.add(call)[4:])["body"]["args"])))
+
+        at.is_binary, call.sent = True, 1.0
+        frame = at.again(call)
+        text, _, tail = frame[4:].partition(b"\0")
+        self.assertEqual((len(frame) - 4, given), (int.from_bytes(frame[:4], "big"), pickle.loads(tail)))
+        self.assertEqual({"op": "set", "args": "", "incarnation": 9, "call": 1, "floor": 1}, json.loads(text)["body"])
+
+    def test_long_arguments_differ_as_json(self):
+        for one, other in (("a" * 600, "b" * 600), (b"a" * 600, b"b" * 600)):
+            self.assertNotEqual(values.as_json((one,)), values.as_json((other,)))
+            self.assertGreater(len(values.as_json((one,))), 600)
+
+    def test_the_tail_of_an_answer_is_its_pickle(self):
+        value = b"\0}" * 1_000
+        frame = b'{"address":"1","body":{"pickle":""}}\0' + pickle.dumps(value, 4)
+        data = (len(frame).to_bytes(4, "big") + frame) * 3
+        for size in 7, 2_500, len(data):
+            frames = protocol.Frames()
+            got = [each for at in range(0, len(data), size) for each in frames.feed(data[at:at + size])]
+            self.assertEqual([value] * 3, [session().value(each["body"]) for each in got])
+
     def test_long_frames_and_empty_answers_are_read_as_others_are(self):
         long, done = "\u20ac" * protocol.LONG_BYTES, framed(
             '{"type":"message","address":"7","headers":{},"body":{"result":null},"send":true}')
@@ -50,9 +78,18 @@ class ProtocolTest(unittest.TestCase):
                              [(each["address"], each["body"]) for piece in pieces for each in frames.feed(piece)])
 
     def test_a_long_value_is_in_memory_only_twice_at_a_time(self):
-        value, at, frames = bytes(6 << 20), session(), protocol.Frames()
+        value = bytes(6 << 20)
+        data = pickle.dumps((value,), 4)
+        for is_binary, text in ((False, b'{"address":"1","body":{"pickle":"%s"}}' % base64.b64encode(data)),
+                                (True, b'{"address":"1","body":{"pickle":""}}\0' + data)):
+            with self.subTest(is_binary=is_binary):
+                self.check_memory(value, len(text).to_bytes(4, "big") + text, is_binary)
+
+    def check_memory(self, value, answer, is_binary):
+        at, frames = session(), protocol.Frames()
+        at.is_binary = is_binary
         line = SimpleNamespace(call=lambda prefix, op, rest, *_: len(at.add(Call(prefix, op, rest, None))))
-        answer = framed('{"address":"1","body":{"pickle":', values.encoded((value,)), "}}")
+        tracemalloc.stop()
         tracemalloc.start()
         self.addCleanup(tracemalloc.stop)
         size = Proxy(line, values.Reference("value", "v", 1))._call("set", value)
@@ -60,7 +97,7 @@ class ProtocolTest(unittest.TestCase):
         call, = [at.answered(frame) for begin in range(0, len(answer), 65_536)
                  for frame in frames.feed(answer[begin:begin + 65_536])]
         self.assertEqual((value,), at.result(call))
-        self.assertLess(tracemalloc.get_traced_memory()[1], 2.6 * size)
+        self.assertLess(tracemalloc.get_traced_memory()[1], (2.6 if is_binary else 3) * size)  # base64 is a third copy
 
     def test_what_is_no_frame_is_refused(self):
         for data in (b"\xff\xff\xff\xff", framed("[]"), framed("{"), framed(""), b"\x00\x00\x00\x01\xff"):

@@ -13,7 +13,7 @@ from typing import (Any, Callable, Dict, Generic, Iterator, List, NamedTuple, Op
 from ..actor_names import actor_at, defined_tasks
 from ..errors import TooLarge
 from ..times import Span, in_ms, interval_ms
-from ..values import encoded
+from ..values import as_json
 from .calls import ARGS, Method, method_of
 from .context import Entered, is_in_method
 from .data.formerly import former_names
@@ -98,7 +98,7 @@ class Channel:
         self._bytes = 0
 
     def add(self, op: str, args: Any) -> None:
-        size = len(encoded((args,)))
+        size = len(as_json((args,)))
         with self._lock:
             if self.is_stopped or self.has_ended:
                 return
@@ -300,7 +300,7 @@ def result_sent(of: Task[Any, Any], result: Any, kind: Any, then: Optional[str])
     left_out = taker.left_out_of_outcome(of.method.result) if taker else every_unset
     try:
         data = of.method.result_sent(result, True, left_out)
-        size = len(encoded((data,)))
+        size = len(as_json((data,)))
     except Exception as error:  # whatever a class does
         raise TypeError("the task %s has run, but its result cannot be stored: %s" % (of.name, error)) from DoNotRetry()
     if size > _MOST_BYTES:
