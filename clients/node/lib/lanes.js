@@ -69,7 +69,7 @@ class Lanes {
     if (why && !call.persists && !BOOKKEEPING.has(call.op)) {
       throw new errors.Unavailable(`${call.op} did not run: ${why}. Await earlier calls before you make more`);
     }
-    const bytes = 2 * call.args.length; // a character may take two
+    const bytes = 2 * call.args.length + (call.tail?.size ?? 0); // a character may take two
     call.ticket = { lane, bytes, inAll: this.#waiting.push(call), inLane: lane.waiting.push(call) };
     this.#lanes.set(root, lane);
     this.#bytes += bytes;

@@ -4,8 +4,9 @@ const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
 const { parseFrame } = require('./opaque.js');
+const { SHORTEST } = require('./tail.js');
 const { withFiles } = require('./tls-files.js');
-const { decode } = require('./values.js');
+const { decode, withoutTail } = require('./values.js');
 const { OF_CLIENT, requireRecentHost } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
@@ -156,7 +157,7 @@ class Link {
   async #authenticate(options, before) {
     const welcome = await this.#prove(options, (proof) => ({
       op: 'prove', lease: options.lease, idle: SILENCE_MS, confirms: true, version: OF_CLIENT, mark: this.#owner.mark,
-      name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node',
+      name: `${(process.argv[1] ?? 'node').split(/[\\/]/).pop()} ${process.pid}`, language: 'node', binary: true,
       resume: before && {
         session: before.session,
         proof: proof(Buffer.from(before.secret, 'base64'), 'holdfast resume 1').toString('base64'),
@@ -195,29 +196,48 @@ class Link {
     return this.#socket.writableLength > MOST_UNSENT_BYTES;
   }
 
-  /** Why the host would refuse this frame; undefined if it takes it. */
-  refusal(text) {
-    if (3 * text.length <= this.#longest || Buffer.byteLength(text) <= this.#longest) return undefined;
-    return `it takes ${Buffer.byteLength(text)} bytes, and a frame has at most ${this.#longest}. `
-      + "Send less, or raise the host's setting limits.bridge.frameBytes";
+  /**
+   * Sends the frame of a call, unless the host would refuse it.
+   *
+   * @param {string} text
+   * @param {import('./tail.js').Tail} [tail]
+   * @returns {string | undefined} why it was not sent
+   */
+  sendCall(text, tail) {
+    const size = tail?.size && Buffer.byteLength(text) + 1 + tail.size;
+    if (size && size <= this.#longest && this.welcome.binary === true) {
+      this.send(text, tail);
+      return undefined;
+    }
+    const whole = size ? withoutTail(text, Buffer.concat(tail.parts)) : text; // the digits of floats may be shorter
+    if (3 * whole.length <= this.#longest || Buffer.byteLength(whole) <= this.#longest) {
+      this.send(whole);
+      return undefined;
+    }
+    return `it takes ${this.welcome.binary && size || Buffer.byteLength(whole)} bytes, and a frame has at most `
+      + `${this.#longest}. Send less, or raise the host's setting limits.bridge.frameBytes`;
   }
 
   /** Sends a frame, together with all others of this turn of the event loop. */
-  send(text) {
-    if (this.#unsent.push(text) === 1) process.nextTick(() => this.#flush());
+  send(text, tail = undefined) {
+    if (this.#unsent.push({ text, tail }) === 1) process.nextTick(() => this.#flush());
   }
 
   #flush() {
     const frames = this.#unsent;
     this.#unsent = [];
     let size = 0;
-    for (const text of frames) size += 4 + Buffer.byteLength(text);
+    for (const { text, tail } of frames) size += 4 + Buffer.byteLength(text) + (tail ? 1 + tail.size : 0);
     const bytes = Buffer.allocUnsafe(size);
     let at = 0;
-    for (const text of frames) {
-      const length = bytes.write(text, at + 4);
-      bytes.writeUInt32BE(length, at);
-      at += 4 + length;
+    for (const { text, tail } of frames) {
+      let end = at + 4 + bytes.write(text, at + 4);
+      if (tail) {
+        bytes[end++] = 0;
+        for (const part of tail.parts) end += part.copy(bytes, end);
+      }
+      bytes.writeUInt32BE(end - at - 4, at);
+      at = end;
     }
     this.#socket.write(bytes);
   }
@@ -240,7 +260,7 @@ class Link {
         this.#needed = 4 + length;
         break;
       } else {
-        this.#hear(bytes.toString('utf8', at + 4, at + 4 + length));
+        this.#hear(bytes, at + 4, at + 4 + length);
         at += 4 + length;
       }
     }
@@ -248,9 +268,14 @@ class Link {
     this.#size = bytes.length - at;
   }
 
-  #hear(text) {
+  #hear(bytes, begin, end) {
+    const zero = end - begin > SHORTEST ? bytes.subarray(begin, end).indexOf(0) : -1;
+    const tail = zero < 0 ? undefined : bytes.subarray(begin + zero + 1, end);
     try {
-      this.#take(parseFrame(text));
+      const heard = parseFrame(bytes.toString('utf8', begin, tail ? begin + zero : end),
+        tail && ((foreign) => withoutTail(foreign, tail)));
+      if (tail) heard.tail = tail;
+      this.#take(heard);
     } catch (unreadable) {
       this.close(`${this.#at} does not speak the protocol of a bridge: ${unreadable.message}`);
     }

@@ -104,15 +104,16 @@ function endOfObject(text, start) {
  * Parses a frame. A foreign value that parsing would change becomes {$source: its text}, for fromSource().
  *
  * @param {string} text
+ * @param {(source: string) => string} [whole] gives a foreign value the parts that it has in the frame's tail
  * @returns {any}
  */
-function parseFrame(text) {
-  if (!text.includes('$foreign') || !FRAGILE.test(text)) return JSON.parse(text);
+function parseFrame(text, whole) {
+  if (!text.includes('$foreign') || !whole && !FRAGILE.test(text)) return JSON.parse(text);
   let [rewritten, end] = ['', 0];
   for (let start = text.indexOf(FOREIGN); start >= 0; start = text.indexOf(FOREIGN, end)) {
     rewritten += text.slice(end, start);
     end = endOfObject(text, start);
-    const source = text.slice(start, end);
+    const source = whole ? whole(text.slice(start, end)) : text.slice(start, end);
     rewritten += FRAGILE.test(source) ? JSON.stringify({ $source: source }) : source;
   }
   return JSON.parse(rewritten + text.slice(end));

@@ -3,7 +3,8 @@
 const { randomUUID } = require('node:crypto');
 const { errors } = require('./errors.js');
 const { rootOf } = require('./listeners.js');
-const { encodeTentatively, encode } = require('./values.js');
+const { Tail } = require('./tail.js');
+const { encodeTentatively, encode, withTail } = require('./values.js');
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 /** The calls that still wait when the client closes may need these for their arguments. */
@@ -25,6 +26,7 @@ class Outgoing {
   #unfound; // by their stand-ins: functions that find references
   #candidates; // by their stand-ins: arguments that may be listeners
   text = '';
+  tail = new Tail();
 
   /** Whether `text` can be sent as it is. */
   get isComplete() {
@@ -40,7 +42,7 @@ class Outgoing {
     const outer = encoding;
     encoding = this;
     try {
-      return encoder();
+      return withTail(this.tail, encoder);
     } finally {
       encoding = outer;
     }

@@ -194,8 +194,9 @@ class Session {
    *
    * @param {{name: string, op: string, args: string, holder?: string, incarnation?: number, guard?: object,
    *     idempotencyKey?: string, timeout?: number, holds?: boolean, persists?: boolean}} call `name` is empty for the
-   *     host itself, `args` is JSON. With `holds` the session may hold something after it. With `persists` it goes on
-   *     after its deadline, until the host has it or the session has ended. Gets `repeatedMs` when it is sent again
+   *     host itself, `args` is JSON, and `tail` has its long values. With `holds` the session may hold something
+   *     after it. With `persists` it goes on after its deadline, until the host has it or the session has ended. Gets
+   *     `repeatedMs` when it is sent again
    * @returns {Promise<unknown>} the result
    */
   call(call) {
@@ -271,13 +272,11 @@ class Session {
     if (call.trace) body += call.trace;
     if (call.deadlineMs < Infinity) body += `,"timeout":${Math.max(0, Math.ceil(call.deadlineMs - call.sentMs))}`;
     const address = call.name === '' ? 'holdfast.objects' : `holdfast.object.${call.name}`;
-    const text = frame(address, call.number, `${body}}`);
-    const refusal = this.#link.refusal(text);
+    const refusal = this.#link.sendCall(frame(address, call.number, `${body}}`), call.tail);
     if (refusal) {
       this.#end(call).reject(new errors.TooLarge(`${call.op} cannot be sent: ${refusal}`));
       return;
     }
-    this.#link.send(text);
     if (call.cancelled) this.#sendCancel(call);
   }
 
@@ -292,7 +291,7 @@ class Session {
     try {
       if (answer.type === 'err') this.#refused(call, errorOf(answer));
       else if (typeof answer.body !== 'object') throw new TypeError(`its body is ${answer.body}`);
-      else this.#give(call, decode(answer.body.result ?? null, this.revive), confirm);
+      else this.#give(call, decode(answer.body.result ?? null, this.revive, answer.tail), confirm);
     } catch (unreadable) {
       const error = new errors.Unknown(
         `${call.op} was answered, but the answer cannot be read: ${unreadable.message}`);

@@ -255,8 +255,8 @@ class Caller {
     try {
       for (let gone; ;) {
         call = {
-          op: operation.name, args: outgoing.text, timeout, trace, holds: operation.holds, holder: holder?.name,
-          guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
+          op: operation.name, args: outgoing.text, tail: outgoing.tail, timeout, trace, holds: operation.holds,
+          holder: holder?.name, guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases, overload: operation.overload,
         };
         if ((gone || turn) && timeout !== undefined) {

@@ -2,8 +2,12 @@
 // Values as the bridge writes them: docs/bridge-protocol.md, "Values".
 const { types } = require('node:util');
 const { Opaque, fromSource, toSource } = require('./opaque.js');
+const { inlined, readPart } = require('./tail.js');
 
 const DEEPEST = 100;
+
+/** @type {import('./tail.js').Tail | undefined} takes the long values of the arguments that are being encoded */
+let tail;
 
 /** A Python tuple, for keys of dicts and members of sets: `Tuple.of('a', 1)`. Everywhere else an array will do. */
 class Tuple extends Array {
@@ -42,14 +46,14 @@ class Reference {
 
 const READERS = {
   $bytes: (text) => Buffer.from(text, 'base64'),
-  $tuple: (items, revive) => Tuple.from(decode(items, revive)),
-  $set: (items, revive) => new Set(items.map((item) => decode(item, revive))),
-  $frozenset: (items, revive) => new FrozenSet(items.map((item) => decode(item, revive))),
+  $tuple: (items, read) => Tuple.from(items, read),
+  $set: (items, read) => new Set(items.map(read)),
+  $frozenset: (items, read) => new FrozenSet(items.map(read)),
   $int: (text) => BigInt(text),
   $float: (text) => ({ inf: Infinity, '-inf': -Infinity })[text] ?? NaN,
-  $dict: (entries, revive) => new Map(entries.map(([key, value]) => [decode(key, revive), decode(value, revive)])),
+  $dict: (entries, read) => new Map(entries.map(([key, value]) => [read(key), read(value)])),
   $datetime: (text) => new WrittenDate(text),
-  $ref: ({ name, type, incarnation }, revive) => revive(new Reference(name, type, incarnation)),
+  $ref: ({ name, type, incarnation }, read, revive) => revive(new Reference(name, type, incarnation)),
   $source: (source) => fromSource(source), // not on the wire: see parseFrame
 };
 
@@ -57,16 +61,19 @@ const READERS = {
  * The value that parsed JSON stands for. Changes the JSON in place, as most of it stays as it is.
  *
  * @param {(reference: Reference) => unknown} revive what the program gets for a reference
+ * @param {Buffer} [bytes] the tail of its frame
  */
-function decode(json, revive = (reference) => reference) {
+function decode(json, revive = (reference) => reference, bytes = undefined) {
   if (json === null || typeof json !== 'object') return json;
   const keys = Object.keys(json);
   if (keys.length === 1 && /^\$[^$]/.test(keys[0])) {
-    return Object.hasOwn(READERS, keys[0]) ? READERS[keys[0]](json[keys[0]], revive) : new Opaque(json);
+    if (bytes && keys[0] === '$tail') return readPart(bytes, json.$tail);
+    return Object.hasOwn(READERS, keys[0])
+      ? READERS[keys[0]](json[keys[0]], (part) => decode(part, revive, bytes), revive) : new Opaque(json);
   }
   for (const key of keys) {
     const item = json[key];
-    if (item !== null && typeof item === 'object') json[key] = decode(item, revive);
+    if (item !== null && typeof item === 'object') json[key] = decode(item, revive, bytes);
   }
   if (!keys.some((key) => key.startsWith('$$'))) return json;
   return Object.fromEntries(keys.map((key) => [key.replace(/^\$\$/, '$'), json[key]]));
@@ -78,7 +85,7 @@ function decode(json, revive = (reference) => reference) {
  */
 function encode(value, depth = 1) {
   switch (typeof value) {
-    case 'string': return JSON.stringify(value);
+    case 'string': return tail?.take(value) ?? JSON.stringify(value);
     case 'number': return number(value);
     case 'boolean': return value ? 'true' : 'false';
     case 'undefined': return 'null';
@@ -86,6 +93,36 @@ function encode(value, depth = 1) {
     case 'object': return value === null ? 'null' : object(value, depth);
     default: throw new TypeError(`a ${typeof value} is no value`);
   }
+}
+
+/**
+ * Runs an encoder, whose long values go into this tail.
+ *
+ * @template T
+ * @param {import('./tail.js').Tail | undefined} taking undefined for none
+ * @param {() => T} encoder
+ * @returns {T}
+ */
+function withTail(taking, encoder) {
+  const outer = tail;
+  tail = taking;
+  try {
+    return encoder();
+  } finally {
+    tail = outer;
+  }
+}
+
+/**
+ * The same JSON with the values of its tail in their places.
+ *
+ * @param {string} text
+ * @param {Buffer} bytes
+ * @returns {string}
+ */
+function withoutTail(text, bytes) {
+  return withTail(undefined, () => inlined(text, bytes,
+    (value, kind) => encode(kind === 'floats' ? value.map((number) => new Float(number)) : value)));
 }
 
 /**
@@ -155,7 +192,7 @@ function checkDistinct(keys, depth) {
     if (key instanceof Tuple) return `(${key.map(compared).join()})`;
     return key instanceof FrozenSet ? `{${Array.from(key, compared).sort().join()}}` : encode(key, depth + 1);
   };
-  if (new Set(all.map(compared)).size < all.length) {
+  if (new Set(withTail(undefined, () => all.map(compared))).size < all.length) {
     throw new TypeError('two keys of a Map or members of a Set are equal as values, as 1 and true are, so the host '
       + 'would keep only one. Make them differ, or leave one out');
   }
@@ -187,7 +224,8 @@ function hidesContents(value) {
  */
 function known(value, depth) {
   if (types.isUint8Array(value) || types.isDataView(value)) {
-    return `{"$bytes":"${Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64')}"}`;
+    const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
+    return tail?.take(bytes) ?? `{"$bytes":"${bytes.toString('base64')}"}`;
   }
   if (types.isAnyArrayBuffer(value)) return known(new Uint8Array(value), depth);
   if (value instanceof Date || types.isDate(value)) return `{"$datetime":"${time(value)}"}`;
@@ -213,7 +251,8 @@ function list(items, depth) {
 
 function object(value, depth) {
   if (depth > DEEPEST) throw new TypeError(`it contains itself, or is nested more than ${DEEPEST} deep`);
-  if (Array.isArray(value)) return value instanceof Tuple ? `{"$tuple":${list(value, depth)}}` : list(value, depth);
+  if (value instanceof Tuple) return `{"$tuple":${list(value, depth)}}`;
+  if (Array.isArray(value)) return tail?.take(value) ?? list(value, depth);
   const isPlain = Object.getPrototypeOf(value) === Object.prototype;
   const text = isPlain ? undefined : known(value, depth);
   if (text !== undefined) return text;
@@ -236,4 +275,6 @@ function object(value, depth) {
   return `{${entries.join()}}`;
 }
 
-module.exports = { Float, FrozenSet, Opaque, Reference, Tuple, decode, encode, encodeTentatively, hasCode };
+module.exports = {
+  Float, FrozenSet, Opaque, Reference, Tuple, decode, encode, encodeTentatively, hasCode, withTail, withoutTail,
+};
