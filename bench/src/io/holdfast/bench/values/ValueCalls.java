@@ -1,0 +1,150 @@
+package io.holdfast.bench.values;
+
+import io.holdfast.bench.peers.Ratios;
+import io.holdfast.bench.values.Mirror.Line;
+import io.holdfast.bench.values.Mirror.Order;
+import io.holdfast.client.SharedObjects;
+import io.vertx.core.Vertx;
+import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
+import java.rmi.RemoteException;
+import java.rmi.registry.LocateRegistry;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Calls a {@link Mirror} in another process with values from a seed: with a blocking proxy against RMI, and then from
+ * Python. The arguments are the rounds, their milliseconds, the seed, and a pattern for the rows.
+ */
+public final class ValueCalls {
+  static final int MOST_THREADS = 64;
+  private static final int WARM_UP_ROUNDS = 8;
+  private static final List<String> WORDS = List.of("the", "café", "\"naïve\"", "order", "größer", "of", "it's",
+      "a\n");
+
+  private final int rounds;
+  private final long roundMs;
+  private final Random random;
+  private final String rows;
+  private final List<Mirror> sides;
+  private final ExecutorService callers = Executors.newCachedThreadPool();
+
+  private interface Echo<T> {
+    T call(Mirror mirror, T value) throws RemoteException;
+  }
+
+  private ValueCalls(String[] arguments, Mirror ours, Mirror theirs) {
+    rounds = Integer.parseInt(arguments[0]);
+    roundMs = Long.parseLong(arguments[1]);
+    random = new Random(Long.parseLong(arguments[2]));
+    rows = arguments[3];
+    sides = List.of(ours, theirs);
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    String key = UUID.randomUUID().toString();
+    List<String> java = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow()));
+    java.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    java.addAll(List.of("-cp", System.getProperty("java.class.path"), MirrorHost.class.getName()));
+    Process host = withKey(new ProcessBuilder(java), key).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    int status = 1;
+    try {
+      String[] ports = host.inputReader().lines().filter(line -> line.matches("\\d+ \\d+")).findFirst().orElseThrow()
+          .split(" ");
+      String address = MirrorHost.LOOPBACK + ":" + ports[0];
+      new ValueCalls(arguments,
+          SharedObjects.connect(Vertx.vertx(), address, key).await().blocking().existing(Mirror.class, MirrorHost.NAME),
+          (Mirror) LocateRegistry.getRegistry(MirrorHost.LOOPBACK, Integer.parseInt(ports[1])).lookup(MirrorHost.NAME))
+          .run();
+      List<String> python = new ArrayList<>(List.of("python3", "bench/python/value_bench.py", address));
+      python.addAll(List.of(arguments));
+      status = withKey(new ProcessBuilder(python), key).inheritIO().start().waitFor();
+    } catch (Exception failure) {
+      failure.printStackTrace();
+    } finally {
+      System.exit(status); // the threads of Vert.x and RMI would run on
+    }
+  }
+
+  private static ProcessBuilder withKey(ProcessBuilder program, String key) {
+    program.environment().put("HOLDFAST_AUTHKEY", key);
+    return program;
+  }
+
+  private void run() throws Exception {
+    Order order = new Order(new UUID(random.nextLong(), random.nextLong()), Instant.ofEpochMilli(random.nextInt()),
+        BigDecimal.valueOf(random.nextInt(100_000), 2), lines(10));
+    Map<String, Long> counts = new HashMap<>();
+    while (counts.size() < 1_000) {
+      counts.put(article(), random.nextLong(1_000_000));
+    }
+    String text = Stream.generate(() -> WORDS.get(random.nextInt(WORDS.size()))).limit(48_000)
+        .collect(Collectors.joining(" ")).substring(0, 96_000);
+    byte[] bytes = new byte[1_000_000];
+    random.nextBytes(bytes);
+
+    row("a number", 1, Mirror::number, random.nextLong(1_000));
+    row("an order", 1, Mirror::order, order);
+    row("1,000 records", 1, Mirror::lines, lines(1_000));
+    row("a map of 1,000 numbers", 1, Mirror::counts, counts);
+    row("a text of 96,000 characters", 1, Mirror::text, text);
+    row("1 MB of bytes", 1, Mirror::bytes, bytes);
+    row("20,000 doubles", 1, Mirror::doubles, random.doubles(20_000).toArray());
+    row("an order, 64 threads", MOST_THREADS, Mirror::order, order);
+    row("1,000 records, 64 threads", MOST_THREADS, Mirror::lines, lines(1_000));
+  }
+
+  private String article() {
+    return "article-" + random.nextInt(1_000_000);
+  }
+
+  private List<Line> lines(int count) {
+    return Stream.generate(() -> new Line(article(), random.nextInt(1, 20), random.nextInt(100_000) / 100.0))
+        .limit(count).toList();
+  }
+
+  private <T> void row(String name, int threads, Echo<T> echo, T value) throws Exception {
+    if (!("Java: " + name).matches(".*(" + rows + ").*")) {
+      return;
+    }
+    double[][] rates = new double[sides.size()][rounds];
+    for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+      for (int side = 0; side < sides.size(); side++) {
+        Mirror mirror = sides.get(side);
+        if (!Objects.deepEquals(echo.call(mirror, value), value)) {
+          throw new IllegalStateException(name + " came back changed");
+        }
+        rates[side][Math.max(0, round)] = rate(threads, () -> echo.call(mirror, value));
+      }
+    }
+    System.out.println(Ratios.row("Java: " + name, "RMI", rates[0], rates[1]));
+  }
+
+  private double rate(int threads, Callable<?> call) throws Exception {
+    long start = System.nanoTime();
+    long calls = 0;
+    for (Future<Long> caller : callers.invokeAll(Collections.<Callable<Long>>nCopies(threads, () -> {
+      long own = 0;
+      for (; System.nanoTime() - start < roundMs * 1_000_000; own++) {
+        call.call();
+      }
+      return own;
+    }))) {
+      calls += caller.get();
+    }
+    return calls * 1e9 / (System.nanoTime() - start);
+  }
+}
