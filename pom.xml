@@ -123,12 +123,6 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <!-- The actuator of Spring Boot 4 fails the start if it finds jackson-databind without this. -->
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jsr310</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <!-- Keeps idle actors on disk. Holdfast's jar contains a relocated copy: see the Shade plugin. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>

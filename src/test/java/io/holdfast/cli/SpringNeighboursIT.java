@@ -106,8 +106,13 @@ class SpringNeighboursIT {
     build(boot, APPLICATIONS);
     SoftAssertions softly = new SoftAssertions();
     for (String name : APPLICATIONS.keySet()) {
-      Set<String> before = configurationOf(name);
-      Set<String> after = configurationOf(name + "-host");
+      String[] settings = {};
+      if (boot.equals("boot4") && !name.equals("web")) { // these have no Jackson of their own
+        settings = new String[] {"--management.endpoint.configprops.access=none"};
+        assertRefused(run(name + "-host"), settings[0].substring(2));
+      }
+      Set<String> before = configurationOf(name, settings);
+      Set<String> after = configurationOf(name + "-host", settings);
       assertThat(after).contains("HoldfastAutoConfiguration");
       after.removeIf(each -> each.matches("[Hh]oldfast.*|vertx"));
 
