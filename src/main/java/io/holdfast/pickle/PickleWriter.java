@@ -38,6 +38,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class PickleWriter {
   /** Shorter texts and bytes are written each time, which is faster than looking them up. */
   static final int WORTH_REMEMBERING = 64;
+  private static final int LONG_LIST = 64;
   /** Values are less deep; anything deeper could exhaust the stack. */
   private static final int DEEPEST = 200;
 
@@ -48,7 +49,8 @@ public final class PickleWriter {
   private Sealing sealing; // null until a foreign value is met
   private int depth;
   private int keys; // how many dict keys and set members are open around what is written
-  private boolean remembersNames; // while a list of a state is written, whose records share their names
+  private boolean isInState; // while a list of a state is written
+  private boolean remembersNames; // while that, or any long list, is written: its records share their names
 
   /** For values of pickles that this process has read: see {@link Seal#ofThisProcess}. */
   public PickleWriter(ProxyTable proxies, PickleLimits limits) {
@@ -194,10 +196,13 @@ public final class PickleWriter {
     if (value instanceof ListValue list) {
       out.opcode(Opcode.EMPTY_LIST);
       out.memoize(value);
-      boolean before = remembersNames;
-      remembersNames |= list.items() instanceof RecordItems;
+      boolean wasInState = isInState;
+      boolean remembered = remembersNames;
+      isInState |= list.items() instanceof RecordItems;
+      remembersNames |= isInState || list.items().size() >= LONG_LIST;
       items(list.items(), Opcode.APPENDS);
-      remembersNames = before;
+      isInState = wasInState;
+      remembersNames = remembered;
     } else if (value instanceof TupleValue tuple) {
       tuple(tuple);
     } else if (value instanceof DictValue dict) {
@@ -260,13 +265,13 @@ public final class PickleWriter {
 
   /** A state is stored as a tree, so nothing depends on shared records. Thousands of them would make the memo slow. */
   private boolean isRecordOfState(Value value) {
-    return remembersNames && value instanceof DictValue dict && dict.entries() instanceof RecordEntries;
+    return isInState && value instanceof DictValue dict && dict.entries() instanceof RecordEntries;
   }
 
   private void dict(DictValue dict) {
     out.opcode(Opcode.EMPTY_DICT);
-    boolean isRecord = isRecordOfState(dict);
-    if (!isRecord) {
+    boolean isRecord = remembersNames && dict.entries() instanceof RecordEntries;
+    if (!isRecordOfState(dict)) {
       out.memoize(dict);
     }
     if (!dict.entries().isEmpty()) {
