@@ -61,7 +61,7 @@ final class BridgeCall extends Call {
     }
     try {
       PickledValues pickles = connection.pickles();
-      if (pickles == null || isBinary() || PickledValues.isPlain(answer, false)
+      if (pickles == null || connection.isBinary() || PickledValues.isPlain(answer, false)
           || pickles.textLength(answer, limit) > bytes) {
         ConnectionOutput.result(new FrameOutput(limit), replyAddress, answer, connection, true);
       }
@@ -73,9 +73,10 @@ final class BridgeCall extends Call {
     }
   }
 
+  /** A pickle is binary too, but may be much longer than the frame of the same value between nodes. */
   @Override
   public boolean isBinary() {
-    return connection.isBinary();
+    return connection.isBinary() && connection.pickles() == null;
   }
 
   @Override

@@ -128,7 +128,7 @@ public abstract class Call {
     return RequestResults.refusalOf(this, result);
   }
 
-  /** Whether the result reaches the caller without becoming JSON on the way, in which bytes take a third more. */
+  /** Whether the result takes no more bytes on its way to the caller than in a frame with a tail. */
   public boolean isBinary() {
     return false;
   }
