@@ -4,7 +4,6 @@ const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
 const { parseFrame } = require('./opaque.js');
-const { SHORTEST } = require('./tail.js');
 const { withFiles } = require('./tls-files.js');
 const { decode, withoutTail } = require('./values.js');
 const { OF_CLIENT, requireRecentHost } = require('./versions.js');
@@ -269,10 +268,10 @@ class Link {
   }
 
   #hear(bytes, begin, end) {
-    const zero = end - begin > SHORTEST ? bytes.subarray(begin, end).indexOf(0) : -1;
-    const tail = zero < 0 ? undefined : bytes.subarray(begin + zero + 1, end);
+    const zero = bytes.indexOf(0, begin); // or in the length of a later frame
+    const tail = zero < 0 || zero >= end ? undefined : bytes.subarray(zero + 1, end);
     try {
-      const heard = parseFrame(bytes.toString('utf8', begin, tail ? begin + zero : end),
+      const heard = parseFrame(bytes.toString('utf8', begin, tail ? zero : end),
         tail && ((foreign) => withoutTail(foreign, tail)));
       if (tail) heard.tail = tail;
       this.#take(heard);

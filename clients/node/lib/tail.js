@@ -66,6 +66,20 @@ function readPart(tail, [kind, offset, length]) {
 }
 
 /**
+ * @param {string[]} keys
+ * @param {...unknown[]} columns
+ * @returns {object[]} the rows of a table
+ */
+function rowsOf(keys, ...columns) {
+  const blank = Object.fromEntries(keys.map((key) => [key, null])); // so that __proto__ is a key like any other
+  return columns[0].map((first, index) => {
+    const row = { ...blank };
+    for (let column = 0; column < keys.length; column++) row[keys[column]] = columns[column][index];
+    return row;
+  });
+}
+
+/**
  * The same JSON without a tail.
  *
  * @param {string} text
@@ -80,4 +94,4 @@ function inlined(text, tail, write) {
   });
 }
 
-module.exports = { SHORTEST, Tail, inlined, readPart };
+module.exports = { Tail, inlined, readPart, rowsOf };

@@ -2,7 +2,7 @@
 // Values as the bridge writes them: docs/bridge-protocol.md, "Values".
 const { types } = require('node:util');
 const { Opaque, fromSource, toSource } = require('./opaque.js');
-const { inlined, readPart } = require('./tail.js');
+const { inlined, readPart, rowsOf } = require('./tail.js');
 
 const DEEPEST = 100;
 
@@ -68,6 +68,7 @@ function decode(json, revive = (reference) => reference, bytes = undefined) {
   const keys = Object.keys(json);
   if (keys.length === 1 && /^\$[^$]/.test(keys[0])) {
     if (bytes && keys[0] === '$tail') return readPart(bytes, json.$tail);
+    if (bytes && keys[0] === '$table') return rowsOf(...decode(json.$table, revive, bytes));
     return Object.hasOwn(READERS, keys[0])
       ? READERS[keys[0]](json[keys[0]], (part) => decode(part, revive, bytes), revive) : new Opaque(json);
   }

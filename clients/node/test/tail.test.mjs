@@ -49,6 +49,13 @@ test('integers beyond a double are exact', () => {
   assert.throws(() => decode({ $tail: ['integers', 8, 24] }, undefined, tail), /beyond the tail/);
 });
 
+test('a table is a list of objects', () => {
+  const json = JSON.parse('{"$table":[["__proto__","$n","set"],[{"a":1},null],{"$tail":["floats",0,16]},'
+    + '{"$table":[["inner"],[{"$set":[]},7]]}]}');
+  assert.equal(encode(decode(json, undefined, Buffer.from(Float64Array.of(0.5, 2.5).buffer))),
+    '[{"__proto__":{"a":1},"$$n":0.5,"set":{"inner":{"$set":[]}}},{"__proto__":null,"$$n":2.5,"set":{"inner":7}}]');
+});
+
 test('a foreign value takes its parts along', () => {
   const foreign = (parts) => `{"$foreign":{"language":"python","type":"x","parts":${parts}}}`;
   const tail = Buffer.from(Float64Array.of(2, 2.5).buffer);

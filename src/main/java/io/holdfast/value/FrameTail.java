@@ -20,12 +20,17 @@ import org.jetbrains.annotations.ApiStatus;
 public final class FrameTail {
   /** Shorter bytes and texts gain nothing. */
   public static final int SHORTEST = 512;
+  /** The characters of the keys of all rows in a frame's tables. A frame could otherwise stand for terabytes. */
+  public static final int MOST_SPARED = 16 << 20;
   static final String KEY = "$tail";
 
   /** An output that can have a tail. */
   public interface Sink {
     /** Whether the value that is being written may use the tail; with {@code ofNumbers}, for a list of numbers. */
     boolean takesTail(boolean ofNumbers);
+
+    /** Whether it takes a {@link FrameTable} whose rows have keys of so many characters in all. */
+    boolean takesTable(long spared);
 
     /** Keeps the bytes until the frame ends, and returns their offset in its tail. */
     int addToTail(ByteBuffer part);
@@ -34,6 +39,7 @@ public final class FrameTail {
   private static final class TailParser extends JsonParserDelegate {
     private final ByteBuffer tail;
     private long unread; // so that parts which overlap cannot multiply the frame
+    private long spared;
 
     TailParser(JsonParser in, ByteBuffer tail) {
       super(in);
@@ -53,7 +59,7 @@ public final class FrameTail {
   // ---------------------------------------------------------------- writing
 
   /** Returns false, and writes nothing, unless the value belongs into a tail and the output has one. */
-  static boolean write(JsonGenerator out, Value value) throws IOException {
+  static boolean write(JsonGenerator out, Value value, int depth) throws IOException {
     if (!(out.getOutputTarget() instanceof Sink sink) || !sink.takesTail(false)) {
       return false;
     }
@@ -61,7 +67,7 @@ public final class FrameTail {
       case BytesValue bytes -> refer(out, sink, "bytes", ByteBuffer.wrap(bytes.value()));
       case StringValue text -> !ValueWriter.hasLoneSurrogate(text.value())
           && refer(out, sink, "text", ByteBuffer.wrap(text.value().getBytes(StandardCharsets.UTF_8)));
-      case ListValue list -> numbers(out, sink, list);
+      case ListValue list -> numbers(out, sink, list) || FrameTable.write(out, sink, list.items(), depth);
       default -> false;
     };
   }
@@ -97,6 +103,15 @@ public final class FrameTail {
 
   static boolean isBehind(JsonParser in) {
     return in instanceof TailParser;
+  }
+
+  static void countSpared(JsonParser json, long characters) {
+    TailParser in = (TailParser) json;
+    in.spared += characters;
+    if (in.spared > MOST_SPARED) {
+      throw new MalformedValue("the rows of the frame's tables have keys of more than " + MOST_SPARED + " characters "
+          + "in all; send fewer rows");
+    }
   }
 
   /** Finds the parser on {@link #KEY}, and leaves it on the end of that object. */

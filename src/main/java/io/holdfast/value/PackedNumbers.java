@@ -36,22 +36,46 @@ public final class PackedNumbers extends AbstractList<Value> implements RandomAc
     return new ListValue(new PackedNumbers(null, numbers));
   }
 
-  /** Returns the array itself, a {@code double[]} or a {@code long[]}; null unless the value is such a list. */
-  public static Object arrayOf(Value value) {
+  /** Returns a new {@code double[]} or {@code long[]}; null unless the value is a list of only floats or integers. */
+  public static Object newArrayOf(Value value) {
+    Object own = arrayOf(value);
+    return own instanceof double[] doubles ? doubles.clone() : own instanceof long[] longs ? longs.clone()
+        : value instanceof ListValue list && !list.items().isEmpty() ? pack(list) : null;
+  }
+
+  /** Returns the array itself; null unless the value is a list of this class. */
+  static Object arrayOf(Value value) {
     return !(value instanceof ListValue list && list.items() instanceof PackedNumbers packed) ? null
         : packed.doubles != null ? packed.doubles : packed.longs;
   }
 
-  /** As {@link #arrayOf}, but makes a new array for any other list of only floats or only integers. */
+  /** As {@link #arrayOf}, but makes a new array for any other list of only floats or integers. */
   static Object pack(ListValue list) {
     List<Value> items = list.items();
     if (items instanceof PackedNumbers) {
       return arrayOf(list);
-    } else if (items.stream().allMatch(FloatValue.class::isInstance)) {
-      return items.stream().mapToDouble(item -> ((FloatValue) item).value()).toArray();
+    } else if (items.getFirst() instanceof FloatValue) {
+      double[] numbers = new double[items.size()];
+      int count = 0;
+      for (Value item : items) {
+        if (!(item instanceof FloatValue number)) {
+          return null;
+        }
+        numbers[count++] = number.value();
+      }
+      return numbers;
+    } else if (items.getFirst() instanceof IntValue) {
+      long[] numbers = new long[items.size()];
+      int count = 0;
+      for (Value item : items) {
+        if (!(item instanceof IntValue number)) {
+          return null;
+        }
+        numbers[count++] = number.value();
+      }
+      return numbers;
     }
-    return !items.stream().allMatch(IntValue.class::isInstance) ? null
-        : items.stream().mapToLong(item -> ((IntValue) item).value()).toArray();
+    return null;
   }
 
   @Override

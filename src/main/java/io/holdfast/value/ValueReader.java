@@ -71,6 +71,8 @@ final class ValueReader {
     String key = in.nextFieldName();
     if (FrameTail.isBehind(in) && FrameTail.KEY.equals(key)) {
       return FrameTail.read(in, depth);
+    } else if (FrameTail.isBehind(in) && FrameTable.KEY.equals(key)) {
+      return FrameTable.read(in, depth);
     }
     ValueJson.requireDepth(depth);
     if (key == null) {

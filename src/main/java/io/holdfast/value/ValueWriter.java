@@ -15,12 +15,12 @@ final class ValueWriter {
 
   static void write(JsonGenerator out, Value value, int depth) throws IOException {
     if (value instanceof StringValue string) {
-      if (string.value().length() < FrameTail.SHORTEST || !FrameTail.write(out, value)) {
+      if (string.value().length() < FrameTail.SHORTEST || !FrameTail.write(out, value, depth)) {
         text(out, string.value());
       }
     } else if (value instanceof IntValue number) {
       integer(out, number.value());
-    } else if (JsonSplicer.write(out, value, depth) || isLong(value, depth) && FrameTail.write(out, value)) {
+    } else if (JsonSplicer.write(out, value, depth) || isLong(value, depth) && FrameTail.write(out, value, depth)) {
       return;
     } else if (value instanceof DictValue dict) {
       dict(out, dict.entries(), depth);

@@ -67,6 +67,7 @@ public final class FrameOutput extends OutputStream implements FrameTail.Sink {
   private TailUse tailUse = TailUse.NONE; // of the frame that is being written
   private final List<ByteBuffer> tail = new ArrayList<>(0);
   private int tailSize;
+  private long spared; // by its tables
 
   /** @param limit the greatest length of a frame, in bytes, without its header */
   public FrameOutput(int limit) {
@@ -130,6 +131,16 @@ public final class FrameOutput extends OutputStream implements FrameTail.Sink {
   }
 
   @Override
+  public boolean takesTable(long keys) {
+    if (spared + keys > FrameTail.MOST_SPARED) {
+      return false;
+    }
+    spared += keys;
+    addToTail(ByteBuffer.allocate(0)); // only a frame with a tail may have tables
+    return true;
+  }
+
+  @Override
   public int addToTail(ByteBuffer part) {
     if ((long) tailSize + part.remaining() > limit) {
       throw tooLong();
@@ -156,8 +167,13 @@ public final class FrameOutput extends OutputStream implements FrameTail.Sink {
         size = 0;
       }
     }
+    clearTail();
+  }
+
+  private void clearTail() {
     tail.clear();
     tailSize = 0;
+    spared = 0;
   }
 
   /** Ends the frame and writes its length. */
@@ -188,8 +204,7 @@ public final class FrameOutput extends OutputStream implements FrameTail.Sink {
     }
     bytes = startBytes;
     size = start;
-    tail.clear();
-    tailSize = 0;
+    clearTail();
   }
 
   /** Writes a whole frame from existing JSON. */

@@ -50,7 +50,7 @@ class FrameTailTest {
 
   private Value any(int depth) {
     int size = random.nextInt(4) == 0 ? random.nextInt(3_000) : PackedNumbers.FEWEST - 2 + random.nextInt(4);
-    return switch (random.nextInt(depth == 0 ? 8 : 13)) {
+    return switch (random.nextInt(depth == 0 ? 8 : 16)) {
       case 0 -> {
         byte[] bytes = new byte[size * 8];
         random.nextBytes(bytes);
@@ -68,8 +68,43 @@ class FrameTailTest {
       case 9 -> new TupleValue(List.of(any(depth - 1), any(depth - 1)));
       case 10 -> DictValue.of("$tail", any(depth - 1), "7", any(depth - 1));
       case 11 -> Samples.dict(new BytesValue(new byte[size * 8]), any(depth - 1));
-      default -> new ForeignValue("other", "thing", any(depth - 1));
+      case 12 -> new ForeignValue("other", "thing", any(depth - 1));
+      default -> records(size, depth);
     };
+  }
+
+  /** Now and then one has other names. */
+  private Value records(int size, int depth) {
+    Value[] names = {Value.of("$table"), Value.of(Samples.text(random) + "."), Value.of("price"), Value.of("inner")};
+    Value[] inner = {Value.of("n".repeat(random.nextInt(1_000)))};
+    return Value.list(Stream.<Value>generate(() -> RecordEntries.dict(random.nextInt(500) == 0 ? names.clone() : names,
+        new Value[] {random.nextInt(300) == 0 ? any(depth - 1) : Value.of(random.nextInt()),
+            Value.of(Samples.text(random)), Value.of(Samples.number(random)),
+            RecordEntries.dict(inner, new Value[] {Value.none()})})).limit(Math.min(size, 200)).toList());
+  }
+
+  private static Value rows(int count, String key) {
+    return Value.list(Collections.nCopies(count,
+        RecordEntries.dict(new Value[] {Value.of(key)}, new Value[] {Value.of(true)})));
+  }
+
+  @Test
+  void aLongListOfRecordsHasEachKeyOnceExceptInAForeignValue() {
+    Value rows = rows(100, "the key");
+    assertThat(new String(written(rows, true, LIMIT), ISO_8859_1)).containsOnlyOnce("the key");
+    assertThat(written(new ForeignValue("other", "thing", rows), true, LIMIT))
+        .isEqualTo(written(new ForeignValue("other", "thing", rows), false, LIMIT));
+  }
+
+  @Test
+  void tablesStandForNoMoreKeysThanAFrameCouldHave() {
+    Value half = rows(1 << 10, "k".repeat(1 << 13));
+    assertThat(read(written(Value.list(half, half), true, 100_000))).isEqualTo(Value.list(half, half));
+    assertThatThrownBy(() -> written(Value.list(half, half, half), true, 100_000))
+        .isInstanceOf(FrameOutput.FrameTooLong.class);
+    String table = "{\"$table\":[[\"" + "k".repeat(1 << 13) + "\"],[" + "0,".repeat(1 << 10) + "0]]}";
+    assertThatThrownBy(() -> read(("[" + table + "," + table + "]\0").getBytes(ISO_8859_1)))
+        .isInstanceOf(MalformedValue.class).hasMessageContaining("send fewer rows");
   }
 
   @Test
@@ -157,6 +192,14 @@ class FrameTailTest {
       {"more":1,"$tail":["bytes",0,1]}                    | stands alone
       {"$tail":["floats",0,7]}                            | 8 bytes each
       {"$tail":["pickle",0,8]}                            | The kinds are
+      {"$table":[]}                                       | distinct texts
+      {"$table":[[]]}                                     | distinct texts
+      {"$table":[[1],[1]]}                                | distinct texts
+      {"$table":[["a","a"],[1],[1]]}                      | distinct texts
+      {"$table":[["a","b"],[1]]}                          | for each of them a list
+      {"$table":[["a"],[1],[1]]}                          | for each of them a list
+      {"$table":[["a"],"text"]}                           | for each of them a list
+      {"$table":[["a","b"],[1],[1,2]]}                    | the same length
       {"$tail":["text",15,1]}                             | not UTF-8
       """)
   void aPlaceThatLiesIsRefused(String json, String reason) {
@@ -166,9 +209,10 @@ class FrameTailTest {
 
   @Test
   void theLimitOfNestingIsTheSame() {
-    for (Value leaf : List.of(PackedNumbers.list(new long[100]), Value.of("x".repeat(1_000)))) {
+    int levels = 0;
+    for (Value leaf : List.of(Value.of("x".repeat(1_000)), PackedNumbers.list(new long[100]), rows(100, "key"))) {
       Value deep = leaf;
-      for (int depth = leaf instanceof ListValue ? 1 : 0; depth < ValueJson.MAX_ARGUMENT_DEPTH; depth++) {
+      for (int depth = levels++; depth < ValueJson.MAX_ARGUMENT_DEPTH; depth++) {
         deep = Value.list(deep);
       }
       Value deeper = Value.list(deep);
@@ -180,10 +224,10 @@ class FrameTailTest {
   }
 
   @Test
-  void aDamagedFrameIsAValueOfItsOwnSizeOrMalformed() {
+  void aDamagedFrameIsAValueOfABoundedSizeOrMalformed() {
     byte[] alphabet = "{}[]\",:$0123456789-.\0".getBytes(ISO_8859_1);
     List<byte[]> frames = Stream.generate(() -> written(any(1), true, LIMIT))
-        .filter(frame -> hasTail(frame) && frame.length < 5_000).limit(100).toList();
+        .filter(frame -> hasTail(frame) && frame.length < 8_000).limit(100).toList();
     int values = 0;
     for (int i = 0; i < 20_000; i++) {
       byte[] frame = frames.get(random.nextInt(frames.size())).clone();
@@ -192,7 +236,7 @@ class FrameTailTest {
       }
       try {
         Value value = read(frame, 0, random.nextInt(4) == 0 ? random.nextInt(frame.length) : frame.length);
-        assertThat(Weight.of(value, Long.MAX_VALUE)).isLessThan(8L * frame.length);
+        assertThat(Weight.of(value, Long.MAX_VALUE)).isLessThan(8L * frame.length + FrameTail.MOST_SPARED);
         values++;
       } catch (MalformedValue refused) {
         assertThat(refused.getMessage()).isNotBlank().hasSizeLessThan(400);

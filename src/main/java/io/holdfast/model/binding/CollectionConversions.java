@@ -172,9 +172,9 @@ final class CollectionConversions {
 
   static Conversion array(Class<?> itemType, Conversion item) {
     return Conversion.of("a list, each item " + item.expects(), value -> {
-      Object packed = PackedNumbers.arrayOf(value);
+      Object packed = itemType == double.class || itemType == long.class ? PackedNumbers.newArrayOf(value) : null;
       if (packed != null && packed.getClass().getComponentType() == itemType) {
-        return packed instanceof double[] doubles ? doubles.clone() : ((long[]) packed).clone();
+        return packed;
       }
       Collection<Value> items = Conversion.items(value);
       Object array = Array.newInstance(itemType, items.size());
