@@ -5,7 +5,12 @@ import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.http.HttpEntrance;
+import io.holdfast.http.HttpOptions;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,10 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Serves a {@link Mirror} over the bridge and with RMI, prints both ports, and ends with its input. */
+/**
+ * Serves a {@link Mirror} over the bridge, with RMI, over Holdfast's HTTP and with a plain handler. It prints these
+ * four ports, and ends with its input.
+ */
 public final class MirrorHost implements Mirror {
   static final String NAME = "mirror";
   static final String LOOPBACK = "127.0.0.1";
+  private static final int BODY_BYTES = 2 << 20; // 1 MB in base64 is beyond the default
   private static final MirrorHost EXPORTED = new MirrorHost();
 
   public static void main(String[] arguments) throws IOException {
@@ -40,7 +49,14 @@ public final class MirrorHost implements Mirror {
     LocateRegistry.createRegistry(0, null, sockets)
         .rebind(NAME, UnicastRemoteObject.exportObject(EXPORTED, 0, null, sockets));
 
-    System.out.println(bridge.port() + " " + rmiPort);
+    HttpEntrance http = HttpEntrance.start(host, new HttpOptions(key).setAddress(LOOPBACK, 0).setBodyBytes(BODY_BYTES))
+        .await();
+    Router router = Router.router(vertx);
+    router.post().handler(call -> call.request().body()
+        .map(body -> JsonObject.of("result", body.toJsonArray().getValue(0))).onComplete(call::json, call::fail));
+    HttpServer plain = vertx.createHttpServer().requestHandler(router).listen(0, LOOPBACK).await();
+
+    System.out.println(bridge.port() + " " + rmiPort + " " + http.port() + " " + plain.actualPort());
     System.in.readAllBytes();
     System.exit(0);
   }

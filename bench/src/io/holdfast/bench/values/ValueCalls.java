@@ -1,10 +1,15 @@
 package io.holdfast.bench.values;
 
+import io.holdfast.bench.peers.HttpCaller;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.bench.values.Mirror.Line;
 import io.holdfast.bench.values.Mirror.Order;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.model.JavaValues;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.rmi.RemoteException;
@@ -26,8 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Calls a {@link Mirror} in another process with values from a seed: with a blocking proxy against RMI, and then from
- * Python. The arguments are the rounds, their milliseconds, the seed, and a pattern for the rows.
+ * Calls a {@link Mirror} in another process with values from a seed: with a blocking proxy against RMI, over HTTP
+ * against a plain handler, and then from Python. The arguments are the rounds, their milliseconds, the seed, and a
+ * pattern for the rows.
  */
 public final class ValueCalls {
   static final int MOST_THREADS = 64;
@@ -39,19 +45,21 @@ public final class ValueCalls {
   private final long roundMs;
   private final Random random;
   private final String rows;
-  private final List<Mirror> sides;
+  private final List<Mirror> mirrors;
+  private final List<HttpCaller> servers;
   private final ExecutorService callers = Executors.newCachedThreadPool();
 
   private interface Echo<T> {
     T call(Mirror mirror, T value) throws RemoteException;
   }
 
-  private ValueCalls(String[] arguments, Mirror ours, Mirror theirs) {
+  private ValueCalls(String[] arguments, List<Mirror> mirrors, List<HttpCaller> servers) {
     rounds = Integer.parseInt(arguments[0]);
     roundMs = Long.parseLong(arguments[1]);
     random = new Random(Long.parseLong(arguments[2]));
     rows = arguments[3];
-    sides = List.of(ours, theirs);
+    this.mirrors = mirrors;
+    this.servers = servers;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -62,13 +70,15 @@ public final class ValueCalls {
     Process host = withKey(new ProcessBuilder(java), key).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     int status = 1;
     try {
-      String[] ports = host.inputReader().lines().filter(line -> line.matches("\\d+ \\d+")).findFirst().orElseThrow()
-          .split(" ");
+      int[] ports = Stream.of(host.inputReader().lines().filter(line -> line.matches("\\d+( \\d+){3}")).findFirst()
+          .orElseThrow().split(" ")).mapToInt(Integer::parseInt).toArray();
       String address = MirrorHost.LOOPBACK + ":" + ports[0];
-      new ValueCalls(arguments,
-          SharedObjects.connect(Vertx.vertx(), address, key).await().blocking().existing(Mirror.class, MirrorHost.NAME),
-          (Mirror) LocateRegistry.getRegistry(MirrorHost.LOOPBACK, Integer.parseInt(ports[1])).lookup(MirrorHost.NAME))
-          .run();
+      Vertx vertx = Vertx.vertx();
+      Mirror ours = SharedObjects.connect(vertx, address, key).await().blocking()
+          .existing(Mirror.class, MirrorHost.NAME);
+      Mirror theirs = (Mirror) LocateRegistry.getRegistry(MirrorHost.LOOPBACK, ports[1]).lookup(MirrorHost.NAME);
+      new ValueCalls(arguments, List.of(ours, theirs),
+          List.of(new HttpCaller(vertx, ports[2]).signIn(key), new HttpCaller(vertx, ports[3]))).run();
       List<String> python = new ArrayList<>(List.of("python3", "bench/python/value_bench.py", address));
       python.addAll(List.of(arguments));
       status = withKey(new ProcessBuilder(python), key).inheritIO().start().waitFor();
@@ -96,15 +106,27 @@ public final class ValueCalls {
     byte[] bytes = new byte[1_000_000];
     random.nextBytes(bytes);
 
-    row("a number", 1, Mirror::number, random.nextLong(1_000));
+    long number = random.nextLong(1_000);
+    List<Line> lines = lines(1_000);
+    double[] doubles = random.doubles(20_000).toArray();
+
+    row("a number", 1, Mirror::number, number);
     row("an order", 1, Mirror::order, order);
-    row("1,000 records", 1, Mirror::lines, lines(1_000));
+    row("1,000 records", 1, Mirror::lines, lines);
     row("a map of 1,000 numbers", 1, Mirror::counts, counts);
     row("a text of 96,000 characters", 1, Mirror::text, text);
     row("1 MB of bytes", 1, Mirror::bytes, bytes);
-    row("20,000 doubles", 1, Mirror::doubles, random.doubles(20_000).toArray());
+    row("20,000 doubles", 1, Mirror::doubles, doubles);
     row("an order, 64 threads", MOST_THREADS, Mirror::order, order);
     row("1,000 records, 64 threads", MOST_THREADS, Mirror::lines, lines(1_000));
+
+    httpRow("a number", "number", number);
+    httpRow("an order", "order", order);
+    httpRow("1,000 records", "lines", lines);
+    httpRow("a map of 1,000 numbers", "counts", counts);
+    httpRow("a text of 96,000 characters", "text", text);
+    httpRow("1 MB of bytes", "bytes", bytes);
+    httpRow("20,000 doubles", "doubles", doubles);
   }
 
   private String article() {
@@ -117,20 +139,32 @@ public final class ValueCalls {
   }
 
   private <T> void row(String name, int threads, Echo<T> echo, T value) throws Exception {
-    if (!("Java: " + name).matches(".*(" + rows + ").*")) {
+    compare("Java: " + name, "RMI", threads, value,
+        mirrors.stream().<Callable<?>>map(mirror -> () -> echo.call(mirror, value)).toList());
+  }
+
+  /** Both servers get the same tagged JSON. The caller writes it and parses the answer for each call. */
+  private void httpRow(String name, String method, Object value) throws Exception {
+    Object json = Json.decodeValue(ValueJson.toText(JavaValues.toValue(value)));
+    String path = "/api/objects/" + MirrorHost.NAME + "/" + method;
+    compare("HTTP: " + name, "a plain Vert.x handler", 1, json, servers.stream()
+        .<Callable<?>>map(server -> () -> server.post(path, JsonArray.of(json)).await().getValue("result")).toList());
+  }
+
+  private void compare(String name, String peer, int threads, Object value, List<Callable<?>> sides) throws Exception {
+    if (!name.matches(".*(" + rows + ").*")) {
       return;
     }
     double[][] rates = new double[sides.size()][rounds];
     for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
       for (int side = 0; side < sides.size(); side++) {
-        Mirror mirror = sides.get(side);
-        if (!Objects.deepEquals(echo.call(mirror, value), value)) {
+        if (!Objects.deepEquals(sides.get(side).call(), value)) {
           throw new IllegalStateException(name + " came back changed");
         }
-        rates[side][Math.max(0, round)] = rate(threads, () -> echo.call(mirror, value));
+        rates[side][Math.max(0, round)] = rate(threads, sides.get(side));
       }
     }
-    System.out.println(Ratios.row("Java: " + name, "RMI", rates[0], rates[1]));
+    System.out.println(Ratios.row(name, peer, rates[0], rates[1]));
   }
 
   private double rate(int threads, Callable<?> call) throws Exception {
