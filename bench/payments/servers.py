@@ -27,6 +27,7 @@ class Server(NamedTuple):
     pids: list[int]
     start_again: Optional[Callable[[], int]] = None  # of a single server: waits until it is ready, and gives its pid
     collections: Optional[Path] = None  # the log of the first host's garbage collector
+    processes: tuple[Any, ...] = ()  # of an application, which may take requests on its input
 
     def kill_and_start(self) -> float:
         """Returns the seconds of the start."""
@@ -81,12 +82,12 @@ def start(stack: contextlib.ExitStack, command: list[Any], stop: int = signal.SI
     return process
 
 
-def _directory(stack: contextlib.ExitStack) -> Path:
+def directory(stack: contextlib.ExitStack) -> Path:
     """Not below target/, which PostgreSQL's own user may be unable to reach. And /tmp is often in memory."""
     return Path(stack.enter_context(tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp"))))
 
 
-def _free_port() -> int:
+def free_port() -> int:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         return int(listener.getsockname()[1])
 
@@ -105,16 +106,16 @@ def _log(stack: contextlib.ExitStack) -> Any:
 def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[str]] = JAVA_ACTORS,
              heap: str = "1g", build: Path = ROOT, partitions: int = 1) -> Server:
     """Without actors, one worker process runs those in Python. The address is the leader's."""
-    data, key = _directory(stack), secrets.token_hex()
+    data, key = directory(stack), secrets.token_hex()
     env = dict(os.environ, HOLDFAST_AUTHKEY=key, PYTHONPATH=str(build / "clients/python"),
                HOLDFAST_JAVA_OPTS=f"-Xmx{heap} -Xlog:gc:file={data}/gc-%p {os.environ.get('HOLDFAST_JAVA_OPTS', '')}")
-    members = ["127.0.0.1:%d" % _free_port() for _ in range(hosts)]
+    members = ["127.0.0.1:%d" % free_port() for _ in range(hosts)]
     (data / "secret").write_text(secrets.token_hex())
     processes = []
     for number, member in enumerate(members):
         cluster = [] if hosts == partitions == 1 else [
             "--cluster", member, "--join", ",".join(members), "--expect", hosts, "--cluster-secret-file",
-            data / "secret", "--cluster-event-bus-port", _free_port(), "--cluster-log-port", _free_port(),
+            data / "secret", "--cluster-event-bus-port", free_port(), "--cluster-log-port", free_port(),
             "--partitions", partitions]
         processes.append(start(stack, [build / "holdfast", "serve", "--data", data / str(number), "--http", "off",
                                        "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", *(actors or []), *cluster],
@@ -147,30 +148,30 @@ def java(*groups: str, own: str = "") -> list[str]:
         words[1] for words in lines if words[0] in groups and not any(word in own for word in words[2:])), *own.split()]
 
 
-def application(stack: contextlib.ExitStack, program: list[str], hosts: int) -> Server:
+def application(stack: contextlib.ExitStack, program: list[str], hosts: int, **settings: Any) -> Server:
     """Runs a Java program that takes the config of its HostVerticle. The address has the key and all bridges."""
-    data, key = _directory(stack), secrets.token_hex()
+    data, key = directory(stack), secrets.token_hex()
     (data / "key").write_text(key)
     (data / "secret").write_text(secrets.token_hex())
     pages = Path("/sys/kernel/mm/transparent_hugepage/enabled")
     command = java("all", "serve", *(["madvise"] if pages.exists() and "[madvise]" in pages.read_text() else []),
                    own="-Xmx1g " + os.environ.get("HOLDFAST_JAVA_OPTS", ""))
-    bridges = {"127.0.0.1:%d" % _free_port(): "127.0.0.1:%d" % _free_port() for _ in range(hosts)}
+    bridges = {"127.0.0.1:%d" % free_port(): "127.0.0.1:%d" % free_port() for _ in range(hosts)}
     processes = []
     for number, (member, bridge) in enumerate(bridges.items()):
         config: dict[str, Any] = {"data": str(data / str(number)), "authkeyFile": str(data / "key"), "bridge": bridge,
-                                  "python": "off", "http": {"address": "off"}}
+                                  "python": "off", "http": {"address": "off"}, **settings}
         if hosts > 1:
             config["cluster"] = {"address": member, "join": list(bridges), "expect": hosts,
                                  "secretFile": str(data / "secret")}
         processes.append(start(stack, [*command, *program, json.dumps(config)], stderr=_log(stack)))
     for process in processes:
         _ready(process)
-    return Server([key, json.dumps(bridges)], [process.pid for process in processes])
+    return Server([key, json.dumps(bridges)], [process.pid for process in processes], processes=tuple(processes))
 
 
 def floor(stack: contextlib.ExitStack) -> Server:
-    process = start(stack, ["node", HERE / "floor.mjs", _directory(stack) / "log"], stderr=_log(stack))
+    process = start(stack, ["node", HERE / "floor.mjs", directory(stack) / "log"], stderr=_log(stack))
     return Server(["floor", _ready(process).strip()], [process.pid])
 
 
@@ -186,7 +187,7 @@ def postgres_programs() -> Path:
 def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE / "tables.sql",
              for_node: bool = True) -> Server:
     """With standbys, a commit waits until one of them has it on disk."""
-    programs, data, password = postgres_programs(), _directory(stack), secrets.token_hex()
+    programs, data, password = postgres_programs(), directory(stack), secrets.token_hex()
     modules = ROOT / "target/bench-node"
     if for_node and not (modules / "node_modules/pg").exists():
         subprocess.check_call(["npm", "install", "--silent", "--no-audit", "--no-fund", "--prefix", modules, "pg@8"])
@@ -201,7 +202,7 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
         return str(subprocess.check_output([programs / program, *arguments], text=True, **options, **more))
 
     def serve(name: str, *settings: str) -> str:
-        port = ports.setdefault(name, _free_port())
+        port = ports.setdefault(name, free_port())
         server = start(stack, [programs / "postgres", "-D", name, "-h", "127.0.0.1", "-p", port, "-k", "",
                                "--shared_buffers=256MB", *settings], signal.SIGQUIT, **options)
         pids.append(server.pid)

@@ -1,0 +1,6 @@
+"""The function that Python's pools run."""
+from typing import Any
+
+
+def echo(value: Any) -> Any:
+    return value
