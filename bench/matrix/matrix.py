@@ -14,6 +14,7 @@ import signal
 import statistics
 import subprocess
 import sys
+import time
 from collections import Counter
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -126,6 +127,11 @@ class Run:
         subprocess.check_output([*jcmd, "JFR.stop", "name=round", f"filename={file}"])
         print(f"the host's profile is {file.relative_to(servers.ROOT)}", file=sys.stderr)
 
+    def compiler_s(self) -> float:
+        """The processor time that the JVMs have spent on compiling."""
+        jvms = [servers.Server([], [self.drivers[name].pid]) for name in ("host", "java") if name in self.drivers]
+        return sum(ns for jvm in jvms for thread, ns in jvm.thread_ns().items() if "Compiler" in thread) / 1e9
+
     def check_books(self) -> None:
         found = self.ask("host", "books")
         if found != (expected := {name: self.steps[name] for name in found}):
@@ -141,14 +147,18 @@ def measure(run: Run, options: argparse.Namespace, cells: list[Cell], offered: l
     # A few cells get more time each: they do not profit from the warm-up of the others.
     share = 1 / max(1, len(offered))
     passes, warm_up_s, rounds, round_s = (1, 0.01, 1, 0.05) if options.quick else (
-        3, min(4, max(0.25, 12 * share)), 5, min(1, max(0.12, 6 * share)))
+        3, min(4, max(0.22, 12 * share)), 5, min(1, max(0.12, 6 * share)))
+    # The code that an interface's cells share is compiled soonest by its first cell, whose calls are the shortest.
+    for cell in () if options.quick else {cell.interface: cell for cell in reversed(offered)}.values():
+        for side in SIDES:
+            run.rate(cell, side, 2.5)
     for number in range(passes):
         print(f"warming up, pass {number + 1} of {passes}", file=sys.stderr)
         for cell in offered:
             run.rate(cell, "ours", warm_up_s)
             run.rate(cell, "theirs", warm_up_s / 2)  # it has far less code to compile
     print_head()
-    results = []
+    results, began, compiled = [], time.monotonic(), run.compiler_s()
     for cell in cells:
         if cell not in offered:
             print(cell.row(f"not offered: {NOT_OFFERED[cell[:2]]}", "", "", ""))
@@ -159,11 +169,13 @@ def measure(run: Run, options: argparse.Namespace, cells: list[Cell], offered: l
         results.append((ratio, cell.row(cell.peer(), *(f"{statistics.median(own):,.0f}" for own in zip(*turns)),
                                         f"{ratio:.2f} ({min(ratios):.2f} to {max(ratios):.2f})")))
         print(results[-1][1], flush=True)
+    print(f"\nThe JVMs still compiled for {run.compiler_s() - compiled:.1f} s during these "
+          f"{time.monotonic() - began:.0f} s.", flush=True)
     if options.profile:  # afterwards, because a recording makes the JVM compile much of its code again
         for cell in offered:
             run.profile(cell, 1 if options.quick else min(15, max(2, 120 * share)))
     run.check_books()
-    print("\nAll answers and counts are right. The worst cells:")
+    print("All answers and counts are right. The worst cells:")
     print_head()
     print(*(row for _, row in sorted(results)[:10]), sep="\n")
 
