@@ -1,7 +1,6 @@
 package io.holdfast.object;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Timeout;
@@ -22,7 +21,6 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -37,8 +35,6 @@ import org.jetbrains.annotations.ApiStatus;
 public final class BusCall extends Call {
   /** An answer is copied several times on its way to a {@code JsonObject}. */
   private static final long HEAVIEST_ANSWER = Runtime.getRuntime().maxMemory() / 4;
-  /** Unlike Vert.x's own, it reads texts of any length. */
-  private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
 
   private final Message<?> message;
   private final boolean isAtItsAddress;
@@ -88,7 +84,7 @@ public final class BusCall extends Call {
     fields.traceParent = headers.get(TraceContext.PARENT); // where the tracer of Vert.x puts them
     fields.traceState = headers.get(TraceContext.STATE);
     fields.baggage = headers.get(TraceContext.BAGGAGE);
-    try (JsonParser in = ValueJson.FACTORY.createParser(body.encode())) {
+    try (JsonParser in = BusJson.tokens(body)) {
       in.nextToken();
       for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
         in.nextToken();
@@ -123,7 +119,7 @@ public final class BusCall extends Call {
       refuse(message, new TooLarge(this + " has run, but its answer would take too much of the host's heap; request it "
           + "in parts"));
     } else if (failure == null) {
-      message.reply(new JsonObject().put("result", tree(result)));
+      message.reply(new JsonObject().put("result", BusJson.tree(result)));
     } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
         && target().name().equals(failure.about())) { // not another
       message.reply(new ReplyException(ReplyFailure.NO_HANDLERS, failure.toString()));
@@ -132,14 +128,6 @@ public final class BusCall extends Call {
           + "longer, raise that; on a node without Holdfast, also give the call a \"timeout\""));
     } else {
       refuse(message, failure);
-    }
-  }
-
-  private static Object tree(Value value) {
-    try {
-      return TREES.readValue(ValueJson.toText(value), Object.class);
-    } catch (IOException e) {
-      throw new UncheckedIOException("a value cannot be read again", e);
     }
   }
 

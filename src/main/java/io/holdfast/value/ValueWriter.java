@@ -2,6 +2,7 @@ package io.holdfast.value;
 
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
@@ -52,11 +53,12 @@ final class ValueWriter {
   }
 
   private static void floating(JsonGenerator out, double number) throws IOException {
-    String text = FloatText.of(number);
-    if (Double.isFinite(number)) {
-      out.writeNumber(text);
+    if (!Double.isFinite(number)) {
+      tagged(out, Tag.FLOAT, FloatText.of(number));
+    } else if (out instanceof TokenBuffer) {
+      out.writeNumber(number);
     } else {
-      tagged(out, Tag.FLOAT, text);
+      out.writeNumber(FloatText.of(number));
     }
   }
 
