@@ -97,15 +97,9 @@ public final class ValueCalls {
   private void run() throws Exception {
     Order order = new Order(new UUID(random.nextLong(), random.nextLong()), Instant.ofEpochMilli(random.nextInt()),
         BigDecimal.valueOf(random.nextInt(100_000), 2), lines(10));
-    Map<String, Long> counts = new HashMap<>();
-    while (counts.size() < 1_000) {
-      counts.put(article(), random.nextLong(1_000_000));
-    }
-    String text = Stream.generate(() -> WORDS.get(random.nextInt(WORDS.size()))).limit(48_000)
-        .collect(Collectors.joining(" ")).substring(0, 96_000);
-    byte[] bytes = new byte[1_000_000];
-    random.nextBytes(bytes);
-
+    Map<String, Long> counts = counts(1_000);
+    String text = text(96_000);
+    byte[] bytes = bytes(1_000_000);
     long number = random.nextLong(1_000);
     List<Line> lines = lines(1_000);
     double[] doubles = random.doubles(20_000).toArray();
@@ -120,6 +114,12 @@ public final class ValueCalls {
     row("an order, 64 threads", MOST_THREADS, Mirror::order, order);
     row("1,000 records, 64 threads", MOST_THREADS, Mirror::lines, lines(1_000));
 
+    growthRow("10,000 records", Mirror::lines, lines, lines(10_000));
+    growthRow("a map of 10,000 numbers", Mirror::counts, counts, counts(10_000));
+    growthRow("a text of 960,000 characters", Mirror::text, text, text(960_000));
+    growthRow("10 MB of bytes", Mirror::bytes, bytes, bytes(10_000_000));
+    growthRow("200,000 doubles", Mirror::doubles, doubles, random.doubles(200_000).toArray());
+
     httpRow("a number", "number", number);
     httpRow("an order", "order", order);
     httpRow("1,000 records", "lines", lines);
@@ -133,6 +133,25 @@ public final class ValueCalls {
     return "article-" + random.nextInt(1_000_000);
   }
 
+  private Map<String, Long> counts(int count) {
+    Map<String, Long> counts = new HashMap<>();
+    while (counts.size() < count) {
+      counts.put(article(), random.nextLong(1_000_000));
+    }
+    return counts;
+  }
+
+  private String text(int length) {
+    return Stream.generate(() -> WORDS.get(random.nextInt(WORDS.size()))).limit(length / 2)
+        .collect(Collectors.joining(" ")).substring(0, length);
+  }
+
+  private byte[] bytes(int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
   private List<Line> lines(int count) {
     return Stream.generate(() -> new Line(article(), random.nextInt(1, 20), random.nextInt(100_000) / 100.0))
         .limit(count).toList();
@@ -141,6 +160,17 @@ public final class ValueCalls {
   private <T> void row(String name, int threads, Echo<T> echo, T value) throws Exception {
     compare("Java: " + name, "RMI", threads, value,
         mirrors.stream().<Callable<?>>map(mirror -> () -> echo.call(mirror, value)).toList());
+  }
+
+  /** At a ratio of 1, time grows exactly as the size does. The tenth has been checked in its own row. */
+  private <T> void growthRow(String name, Echo<T> echo, T tenth, T value) throws Exception {
+    Mirror ours = mirrors.getFirst();
+    compare("Growth: " + name, "ten calls with a tenth", 1, value, List.of(() -> echo.call(ours, value), () -> {
+      for (int call = 0; call < 10; call++) {
+        echo.call(ours, tenth);
+      }
+      return value;
+    }));
   }
 
   /** Both servers get the same tagged JSON. The caller writes it and parses the answer for each call. */
