@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -99,8 +100,8 @@ final class BusJson {
     }
 
     @Override
-    public void writeBinary(Base64Variant variant, byte[] bytes, int offset, int length) throws IOException {
-      writeString(variant.encode(Arrays.copyOfRange(bytes, offset, offset + length)));
+    public void writeBinary(Base64Variant standard, byte[] bytes, int offset, int length) throws IOException {
+      writeString(Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, offset, offset + length)));
     }
   }
 }
