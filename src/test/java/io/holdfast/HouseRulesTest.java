@@ -205,6 +205,7 @@ class HouseRulesTest {
         .as("give the error a field, as ActorVerdict does")
         .allMatch(place -> place.matches(".*/("
             + "S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
+            + "|MissingTimeModuleAnalyzer" // the JVM names a missing class only in the message
             + "|ExceptionCopy|OwnExceptions" // they compare a copy with its original, and keep odd names out of logs
             // CPython's RemoteError is only a text, so the error's code is in it:
             + "|workers/calls|holdfast/worker)\\.\\w+:\\d+"));
