@@ -13,6 +13,7 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
+import io.holdfast.wire.BusJson;
 import io.holdfast.wire.CallFields;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.Message;

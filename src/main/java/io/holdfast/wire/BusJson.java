@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.wire;
 
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,23 +15,25 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Converts between the trees of the event bus and values as their JSON text would, but without making that text. */
-final class BusJson {
+@ApiStatus.Internal
+public final class BusJson {
   private static final ObjectMapper TREES = new ObjectMapper(ValueJson.FACTORY);
 
   private BusJson() {
   }
 
   /** The tokens of {@link JsonObject#encode}. */
-  static JsonParser tokens(JsonObject body) throws IOException {
+  public static JsonParser tokens(JsonObject body) throws IOException {
     TokenBuffer out = new TokenBuffer(null, false);
     write(out, body, 0);
     return out.asParser();
   }
 
   /** The maps and lists that the value's JSON is decoded to. */
-  static Object tree(Value value) {
+  public static Object tree(Value value) {
     try (TokenBuffer out = new AsDecoded()) {
       ValueJson.write(out, value);
       return TREES.readValue(out.asParser(), Object.class);

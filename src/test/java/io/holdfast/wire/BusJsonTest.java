@@ -1,4 +1,4 @@
-package io.holdfast.object;
+package io.holdfast.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
