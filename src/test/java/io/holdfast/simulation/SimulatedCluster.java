@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -33,6 +34,7 @@ final class SimulatedCluster {
   static final int SEEDS_OF_A_SCRIPT = Integer.getInteger("holdfast.simulation.variants",
       TestExtent.of(3, 10, 10));
   private static final int SHOWN_LINES = 150;
+  private static final int SHOWN_CHARACTERS = 2_000;
 
   final World world;
   final SimulatedNetwork network;
@@ -140,9 +142,11 @@ final class SimulatedCluster {
         cluster.world.until("the end", 0, () -> true); // throws what the last step has found
       });
     } catch (RuntimeException | AssertionError e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + String.join("\n",
-          transcript.subList(Math.max(0, transcript.size() - Integer.getInteger("holdfast.simulation.lines",
-              SHOWN_LINES)), transcript.size())), e);
+      int lines = Integer.getInteger("holdfast.simulation.lines", SHOWN_LINES);
+      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + transcript.stream()
+          .skip(Math.max(0, transcript.size() - lines))
+          .map(line -> line.length() > SHOWN_CHARACTERS ? line.substring(0, SHOWN_CHARACTERS) + "..." : line)
+          .collect(Collectors.joining("\n")), e);
     }
     return transcript;
   }
