@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.host.link.StopTime;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -233,14 +234,16 @@ class HandOverScriptsTest {
   void aSlowStopSendsSmallObjectsFirstAndLastsWhileItMakesProgress() {
     MemoryScene.run(Seeds.of(0), scene -> {
       SimulatedClient client = scene.client(1);
-      fillBesideSmallQueues(scene, client, 18);
+      fillBesideSmallQueues(scene, client, 24);
+      long beganMs = scene.world.nowMs();
       Future<Void> stop = scene.stop(scene.host(0));
 
       scene.world.run(1_000);
       QUEUES.forEach(name -> assertThat(scene.placesOf(name)).as(name).containsExactly(scene.host(2)));
 
       scene.awaitStop(stop);
-      assertThat(scene.call(client, "archive", "length")).isEqualTo(Value.of(18));
+      assertThat(scene.world.nowMs() - beganMs).isGreaterThan(StopTime.USUAL_MS);
+      assertThat(scene.call(client, "archive", "length")).isEqualTo(Value.of(24));
       scene.assertNothingLost();
     });
   }
@@ -268,7 +271,7 @@ class HandOverScriptsTest {
   @Test
   void aStopThatKeepsMakingProgressEndsAtTheStatedLimit() {
     MemoryScene.run(Seeds.of(0), scene -> {
-      fillBesideSmallQueues(scene, scene.client(1), 50);
+      fillBesideSmallQueues(scene, scene.client(1), 67);
       long beganMs = scene.world.nowMs();
       Future<Void> stop = scene.stop(scene.host(0));
 
@@ -295,7 +298,7 @@ class HandOverScriptsTest {
     });
   }
 
-  /** Afterwards, each of the megabytes needs over a second to travel. */
+  /** Afterwards, each of the megabytes needs a second to travel. */
   private static void fillBesideSmallQueues(MemoryScene scene, SimulatedClient client, int megabytes) {
     scene.create(0, "dict", "archive");
     IntStream.range(0, megabytes).forEach(key -> scene.call(client, "archive", "set", key, "x".repeat(1_000_000)));
