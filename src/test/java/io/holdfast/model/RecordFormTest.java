@@ -105,6 +105,20 @@ class RecordFormTest {
   record Mixed(Guarded guarded, Timed timed, Lease lease) {
   }
 
+  /** Fails as Jackson's module for java.time does for a pattern without a zone. */
+  static final class Failing extends StdConverter<Long, Long> {
+    @Override
+    public Long convert(Long number) {
+      throw new IllegalStateException("no zone");
+    }
+  }
+
+  record Unwritable(@JsonSerialize(converter = Failing.class) Long at) {
+  }
+
+  record Bond(Unwritable due, Lease lease) {
+  }
+
   sealed interface CardFact {
   }
 
@@ -130,6 +144,7 @@ class RecordFormTest {
         List.of(new InArray(1), new InArray(2)), List.of(new Swapped("", ""), new Swapped("a", "b")),
         List.of(new Mixed(null, null, null), new Mixed(new Guarded("h", new Lease(1L)), null, new Lease(2L))),
         List.of(new Mixed(null, null, null), new Mixed(null, new Timed(Instant.ofEpochMilli(1)), new Lease(2L))),
+        List.of(new Bond(null, null), new Bond(new Unwritable(1L), new Lease(2L))),
         List.of(new Clashing(0, 0), new Clashing(1, 2)),
         List.of(new Cards(Set.of(), Map.of()), new Cards(Set.of(), Map.of(new Card("a", "123"), 1))));
   }

@@ -176,10 +176,12 @@ public final class AnnotatedRecord implements Conversion {
       return plain.toValue(object);
     } else if (ContainerUse.isConverting()) {
       return ContainerUse.write(this, object);
+    } else if (form != RecordForm.WITH_HIDDEN) {
+      return annotated.toValue(object);
     }
-    Value value = annotated.toValue(object);
-    if (form != RecordForm.WITH_HIDDEN) {
-      return value;
+    Value value = form.attempt(() -> annotated.toValue(object));
+    if (value == null) { // only this record becomes plain: the converters of others would misread their plain form
+      return RecordForm.PLAIN.apply(() -> plain.toValue(object));
     } else if (!hidden.isEmpty() && value instanceof DictValue dict) {
       Map<Value, Value> all = new LinkedHashMap<>(dict.entries());
       hidden.forEach(index -> all.computeIfAbsent(Value.of(plain.names().get(index)),
