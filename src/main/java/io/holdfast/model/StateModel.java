@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -192,7 +193,21 @@ public final class StateModel {
   /** Applies a client's edit to the object that it has read, and keeps the fields that its class does not know. */
   public static <S> Value edit(Value stored, Class<S> type, S state, UnaryOperator<S> change) {
     Value seen = RecordForm.current().attempt(() -> toValue(state)); // the edit may be what makes it writable
-    return UnknownFields.keep(type, stored, seen, toValue(change.apply(state)), each -> toValue(toJava(each, type)));
+    return UnknownFields.keep(type, stored, seen, toExactValue(change.apply(state)),
+        each -> toValue(toJava(each, type)));
+  }
+
+  /** The host sees only the value, so it cannot tell that an edited record would be read back as another. */
+  private static Value toExactValue(Object edited) {
+    Value value = toValue(edited);
+    if (edited instanceof Record && !(edited instanceof Value)) {
+      for (Loss loss : CopyCheck.between(edited, toJava(value, edited.getClass())).losses()) {
+        if (loss.kind() == Kind.DATA) {
+          throw new BadArguments("the state was not changed: " + loss.what() + ". Or mend it as a Map");
+        }
+      }
+    }
+    return value;
   }
 
   private static Conversion ofClient(Class<?> type) {

@@ -25,6 +25,7 @@ import io.holdfast.types.SharedValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,35 @@ class RecordFormTest {
   record Bond(Unwritable due, Lease lease) {
   }
 
+  static final class InWholeSeconds extends StdConverter<Long, Long> {
+    @Override
+    public Long convert(Long millis) {
+      return millis / 1000;
+    }
+  }
+
+  static final class OnlyWholeSeconds extends StdConverter<Long, Long> {
+    @Override
+    public Long convert(Long millis) {
+      return BigDecimal.valueOf(millis, 3).longValueExact();
+    }
+  }
+
+  static final class OfWholeSeconds extends StdConverter<Long, Long> {
+    @Override
+    public Long convert(Long seconds) {
+      return seconds * 1000;
+    }
+  }
+
+  record Rounded(@JsonSerialize(converter = InWholeSeconds.class)
+      @JsonDeserialize(converter = OfWholeSeconds.class) Long millis) {
+  }
+
+  record Refusing(@JsonSerialize(converter = OnlyWholeSeconds.class)
+      @JsonDeserialize(converter = OfWholeSeconds.class) Long millis) {
+  }
+
   sealed interface CardFact {
   }
 
@@ -153,9 +183,30 @@ class RecordFormTest {
   @MethodSource("changes")
   void anEditIsStoredWholeAndACallIsRefused(List<Record> change) {
     Record after = change.get(1);
-    assertThat(StateModel.toJava(StateModel.toValue(after), after.getClass())).isEqualTo(after);
+    assertThat(StateModel.toJava(edited(after), after.getClass())).isEqualTo(after);
     assertThatThrownBy(() -> store(change.get(0), after))
         .hasMessageFindingMatch("cannot be kept|swap the names|Conflicting|Multiple");
+  }
+
+  static Stream<Record> statesWithoutAnExactForm() {
+    return Stream.of(new Rounded(1_500L), new Refusing(1_500L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("statesWithoutAnExactForm")
+  void anEditThatWouldBeReadBackChangedIsRefused(Record state) {
+    assertThatThrownBy(() -> edited(state)).hasMessageContaining(".millis would come back changed");
+  }
+
+  @Test
+  void anEditDoesNotMindWhatTheConstructorProvides() {
+    assertThat(edited(new Session(1, "h", null))).isEqualTo(json("{'logins':1,'hash':'h'}"));
+    assertThat(StateModel.toJava(edited(new Loaded(1, "h", null)), Loaded.class).logins()).isEqualTo(1);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Value edited(Record state) {
+    return StateModel.edit(DictValue.of(), (Class<Record>) state.getClass(), state, same -> same);
   }
 
   @Test
