@@ -44,19 +44,20 @@ public final class CrossNode {
   private static final String SHARED_DATA = "`SharedData` on Hazelcast";
   private static final String PUBLISH = "`publish` on the event bus";
   private static final Work METHOD = new Work(Side.HOLDFAST, Step.METHOD, "a method of a plain class on another node");
+  private static final Work CONSUMER = new Work(Side.VERTX, Step.METHOD, "a consumer on the event bus");
   private static final Work RMI = new Work(Side.RMI, Step.BLOCKING, "RMI, with a thread for each caller");
   private static final List<Comparison> ROWS = Stream.of(
-      rows(METHOD, new Work(Side.VERTX, Step.METHOD, "a consumer on the event bus"), 1, 2),
+      rows(METHOD, CONSUMER, 1, 2),
       rows(METHOD, new Work(Side.VERTX, Step.LATER_CONSUMER, "a consumer with as many changes of thread"), 1, 2)
           .limit(1),
       rows(METHOD, new Work(Side.VERTX, Step.SERVICE, "`vertx-service-proxy`"), 1, 2),
-      withoutHost("a method at a voter", Step.METHOD),
+      rows(new Work(Side.GUEST, Step.METHOD, "a method at a voter, from a node without a host"), CONSUMER, 1.5, 4),
       withoutHost("a durable counter", Step.COUNTER),
       onNode("set and get of a dict", Step.DICT, SHARED_DATA, 1.2, 1.8),
-      rows(new Work(Side.BRIDGE, Step.METHOD, "a method over the bridge, with `Future`s"), RMI, 0.7, 4),
-      rows(new Work(Side.BRIDGE_ON_LOOP, Step.METHOD, "a method over the bridge, after `connectOnThisLoop`"), RMI, 0.7,
+      rows(new Work(Side.BRIDGE, Step.METHOD, "a method over the bridge, with `Future`s"), RMI, 0.9, 4),
+      rows(new Work(Side.BRIDGE_ON_LOOP, Step.METHOD, "a method over the bridge, after `connectOnThisLoop`"), RMI, 0.9,
           4),
-      rows(new Work(Side.BRIDGE, Step.BLOCKING, "a method over the bridge, with a blocking proxy"), RMI, 0.65, 2.5),
+      rows(new Work(Side.BRIDGE, Step.BLOCKING, "a method over the bridge, with a blocking proxy"), RMI, 0.9, 2.5),
       onNode("a counter", Step.COUNTER, SHARED_DATA, 2, 2),
       onNode("acquire and release of a lock", Step.LOCK, SHARED_DATA, 2, 2),
       onNode("events, one a call, for ten listeners", Step.EVENT, PUBLISH, 1, 1),

@@ -15,7 +15,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.net.NetSocket;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,13 +32,13 @@ final class Admission {
 
   private final BridgeConnection connection;
   private final BridgeSetup setup;
-  private final NetSocket socket;
+  private final ClientSocket socket;
   private final String peer;
   private final Handshake handshake;
   private boolean isResuming;
   private boolean holdsFrames;
 
-  Admission(BridgeConnection connection, BridgeSetup setup, NetSocket socket, String peer) {
+  Admission(BridgeConnection connection, BridgeSetup setup, ClientSocket socket, String peer) {
     this.connection = connection;
     this.setup = setup;
     this.socket = socket;
@@ -126,7 +125,7 @@ final class Admission {
   }
 
   private Optional<X500Principal> certificateSubject() {
-    SSLSession tls = socket.sslSession();
+    SSLSession tls = socket.tls();
     try {
       return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate certificate
           ? Optional.of(certificate.getSubjectX500Principal()) : Optional.empty();
@@ -215,8 +214,7 @@ final class Admission {
   }
 
   private ClientInfo client(Handshake.Login request) {
-    return new ClientInfo(request.name(), request.language(), socket.remoteAddress() == null ? ""
-        : socket.remoteAddress().toString(), false);
+    return new ClientInfo(request.name(), request.language(), socket.peer().map(Object::toString).orElse(""), false);
   }
 
   private void accept(String replyAddress, Handshake.Login request, Principal proved, Session session,

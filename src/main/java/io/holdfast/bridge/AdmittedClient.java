@@ -78,7 +78,8 @@ final class AdmittedClient {
 
   private void call(InboundFrame frame) {
     CallFields fields = frame.call;
-    if (fields.session != null && !fields.session.equals(session.id())) {
+    boolean isRelayed = fields.session != null && setup.isForCallers(); // a message on the event bus of that node
+    if (fields.session != null && !isRelayed && !fields.session.equals(session.id())) {
       throw new Denied("a call belongs to the session of its connection; leave \"session\" out");
     }
     if (frame.pickledArguments != null) {
@@ -89,7 +90,10 @@ final class AdmittedClient {
       fields.arguments = connection.pickles().arguments(frame.pickledArguments, frame.tail());
     }
     Caller caller = defaultCaller;
-    if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null || !fields.holder.isEmpty()) {
+    if (isRelayed) {
+      caller = fields.session.isEmpty() ? Caller.anonymous()
+          : new Caller(fields.session, fields.holder, fields.callId, fields.floor, fields.open);
+    } else if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null || !fields.holder.isEmpty()) {
       caller = new Caller(session.id(), fields.holder, fields.callId, fields.floor, fields.open);
       session.advanceFloor(caller.firstOpen());
       unread.confirmedBelow(caller.firstOpen());
@@ -98,6 +102,7 @@ final class AdmittedClient {
     BridgeCall call = new BridgeCall(connection, frame.address, frame.replyAddress,
         fields.call(objectName(frame), caller, host.clock().nowMs()));
     call.memory = connection.requestMemory();
+    call.isRelayed = isRelayed;
     if (calls.goesOn(call)) {
       return;
     }

@@ -8,7 +8,10 @@ import io.holdfast.system.RandomBytes;
 import io.holdfast.system.StopSteps;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.ConnectionLimiter;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -42,6 +45,7 @@ public final class Bridge {
   private final String deployment;
   private final Runnable leaveMetrics;
   private final ListenerTls tls; // null without TLS
+  private final AtomicInteger accepted = new AtomicInteger();
 
   private Bridge(BridgeSetup setup, List<BridgeListener> listeners, String deployment) {
     this.setup = setup;
@@ -55,17 +59,31 @@ public final class Bridge {
 
   private EntranceStats stats() {
     ConnectionLimiter limiter = setup.limiter();
-    return new EntranceStats("bridge", limiter.connections(), limiter.received(), limiter.sent(),
-        limiter.refusals() + setup.options().users.refusals());
+    return new EntranceStats(setup.isForCallers() ? "callers" : "bridge", limiter.connections(), limiter.received(),
+        limiter.sent(), limiter.refusals() + setup.options().users.refusals());
   }
 
   /** Starts to accept connections. Fails if the address is in use or the certificate cannot be read. */
   public static Future<Bridge> start(Host host, BridgeOptions options) {
-    return start(host, options, host.clock(), () -> RandomBytes.of(AuthProof.CHALLENGE_BYTES));
+    return start(host, options, host.clock(), Bridge::newChallenge);
+  }
+
+  /** Starts a bridge without a port, for a {@link CallerBridge}. */
+  static Future<Bridge> startForCallers(Host host, BridgeOptions options) {
+    return start(host, options, host.clock(), Bridge::newChallenge, true);
+  }
+
+  private static byte[] newChallenge() {
+    return RandomBytes.of(AuthProof.CHALLENGE_BYTES);
   }
 
   /** @param clock what time limits are on */
   static Future<Bridge> start(Host host, BridgeOptions given, Clock clock, Supplier<byte[]> challenges) {
+    return start(host, given, clock, challenges, false);
+  }
+
+  private static Future<Bridge> start(Host host, BridgeOptions given, Clock clock, Supplier<byte[]> challenges,
+      boolean isForCallers) {
     BridgeOptions options = new BridgeOptions(given);
     Vertx vertx = host.vertx();
     String version = Bridge.class.getPackage().getImplementationVersion();
@@ -73,7 +91,7 @@ public final class Bridge {
         options.connections, options.strangers, clock::nowMs), clock,
         "holdfast/" + (version == null ? "development" : version), challenges, eventLoops(vertx),
         new ConcurrentHashMap<>(), new OwedMemory(Runtime.getRuntime().maxMemory()),
-        PickledValues.ofTrusted(options.keys), PickledValues.ofUsers());
+        PickledValues.ofTrusted(options.keys), PickledValues.ofUsers(), isForCallers);
     int port = options.net().getPort() != 0 ? options.net().getPort()
         : -1 - SHARED_FREE_PORTS.getAndIncrement() % MOST_PORTS;
     List<BridgeListener> listeners = new ArrayList<>();
@@ -82,9 +100,27 @@ public final class Bridge {
       listeners.add(listener);
       return listener;
     }, new DeploymentOptions().setInstances(setup.loops().size())).compose(id -> {
-      host.ports().put("bridge", listeners.get(0).port());
+      if (!isForCallers) {
+        host.ports().put("bridge", listeners.get(0).port());
+      }
       Bridge bridge = new Bridge(setup, listeners, id);
       return bridge.tls == null ? Future.succeededFuture(bridge) : host.certificates().add(bridge.tls).map(bridge);
+    });
+  }
+
+  /** Takes a channel that is registered at the current event loop. */
+  void acceptHere(Channel channel) {
+    setup.listeners().get(Thread.currentThread()).connected(new ClientSocket(channel));
+  }
+
+  /** Takes a connection from the port of the log, which has read the zero that it begins with. On any thread. */
+  void acceptFromLog(SocketChannel channel) {
+    EventLoop loop = (EventLoop) setup.loops().get(Math.floorMod(accepted.getAndIncrement(), setup.loops().size()));
+    channel.config().setTcpNoDelay(true).setKeepAlive(true);
+    loop.execute(() -> { // in one task, or the first bytes could arrive before their reader
+      loop.register(channel);
+      acceptHere(channel);
+      channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(new byte[1]));
     });
   }
 
@@ -124,7 +160,8 @@ public final class Bridge {
    * all connections close within 5 s. The host keeps running.
    */
   public Future<Void> stop() {
-    return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("bridge", port()))
+    return new StopSteps().run(leaveMetrics)
+        .run(() -> setup.host().ports().remove("bridge", setup.isForCallers() ? null : port()))
         .run(() -> setup.host().certificates().remove(tls))
         .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
         .undeploy(setup.host().vertx(), deployment).done();

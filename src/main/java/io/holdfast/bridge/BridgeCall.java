@@ -28,6 +28,9 @@ final class BridgeCall extends Call {
   /** The watch that made the call; null if the client made it. */
   Watches.WatchedObject watch;
 
+  /** Whether it is a message on the event bus of the client's node, and so not of the connection's session. */
+  boolean isRelayed;
+
   /** Null until it is answered. */
   Thread answeredBy;
   /** The next in the list of answered calls of {@link ArrivingAnswers}. */
@@ -86,7 +89,7 @@ final class BridgeCall extends Call {
 
   @Override
   public Source source() {
-    return new Source("bridge", caller().session());
+    return new Source(isRelayed ? "event bus" : "bridge", caller().session());
   }
 
   @Override
@@ -99,7 +102,7 @@ final class BridgeCall extends Call {
 
   @Override
   public boolean confirms() {
-    return replyAddress != null && connection.confirms();
+    return replyAddress != null && !isRelayed && connection.confirms();
   }
 
   String address() {

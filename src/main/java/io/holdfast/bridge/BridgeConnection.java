@@ -12,7 +12,7 @@ import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
 
 /**
@@ -62,14 +62,14 @@ final class BridgeConnection implements Session.Attachment {
   private long lastHeardMs;
   private long lastProgressMs;
 
-  BridgeConnection(BridgeListener listener, BridgeSetup setup, NetSocket accepted) {
+  BridgeConnection(BridgeListener listener, BridgeSetup setup, ClientSocket socket) {
     this.setup = setup;
-    socket = new ClientSocket(accepted);
+    this.socket = socket;
     place = new ConnectionPlace(this, socket, setup, listener);
     arriving = new ArrivingAnswers(place, this::answered);
     options = setup.options();
-    peer = accepted.remoteAddress() == null ? "unknown" : accepted.remoteAddress().hostAddress();
-    admission = new Admission(this, setup, accepted, peer);
+    peer = socket.peer().map(SocketAddress::hostAddress).orElse("unknown");
+    admission = new Admission(this, setup, socket, peer);
     reader = new FrameReader(this, setup, socket);
     frameBytes = options.frameBytes;
     out = new ConnectionOutput(socket, this, frameBytes, setup.limiter(), setup.owed());
@@ -163,7 +163,7 @@ final class BridgeConnection implements Session.Attachment {
 
   /** The client has authenticated and may make calls from now on. */
   void admitted(Session session, Principal principal, Handshake.Login login) {
-    if (login.resume().isPresent()) { // what its session holds is not known here
+    if (login.resume().isPresent() || socket.peer().isEmpty()) { // what a resumed session holds is not known here
       place.stayHome();
     }
     confirms = login.confirms();
@@ -480,6 +480,11 @@ final class BridgeConnection implements Session.Attachment {
           + "multiprocessing.managers connect to port " + port));
       flush();
     }
+  }
+
+  /** Closes it, whatever it still owes. */
+  void cut() {
+    socket.close();
   }
 
   private void closed() {

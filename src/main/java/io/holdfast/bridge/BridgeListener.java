@@ -5,9 +5,9 @@ import io.holdfast.system.HostPart;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.ServerSSLOptions;
 import java.util.HashSet;
 import java.util.List;
@@ -26,9 +26,10 @@ final class BridgeListener implements HostPart {
   private final int port;
   private final Set<BridgeConnection> connections = new HashSet<>();
   private final AtomicReference<ConnectionPlace> visitor = new AtomicReference<>();
+  private final Promise<Void> drained = Promise.promise();
   private boolean isStopping;
   private BridgeLoop loop;
-  private NetServer server;
+  private NetServer server; // null if it gets its connections from elsewhere
   private long sweep;
 
   /** @param port a negative number means one free port for all listeners with the same number */
@@ -45,9 +46,12 @@ final class BridgeListener implements HostPart {
     loop = new BridgeLoop(context);
     return onLoop(() -> {
       setup.listeners().put(Thread.currentThread(), this);
-      server = deployment.owner().createNetServer(setup.options().net().setPort(port));
-      server.connectHandler(this::connected);
       sweep = context.owner().setPeriodic(SWEEP_EVERY_MS, tick -> sweep());
+      if (setup.isForCallers()) {
+        return Future.succeededFuture();
+      }
+      server = deployment.owner().createNetServer(setup.options().net().setPort(port));
+      server.connectHandler(accepted -> connected(new ClientSocket(accepted)));
       return server.listen();
     });
   }
@@ -64,7 +68,8 @@ final class BridgeListener implements HostPart {
     return server.updateSSLOptions(tls, true);
   }
 
-  private void connected(NetSocket socket) {
+  /** On this loop. */
+  void connected(ClientSocket socket) {
     BridgeConnection connection = new BridgeConnection(this, setup, socket);
     HoldfastException full = setup.limiter().enter();
     connection.open(full);
@@ -82,7 +87,15 @@ final class BridgeListener implements HostPart {
   }
 
   boolean remove(BridgeConnection connection) {
-    return connections.remove(connection);
+    boolean wasHere = connections.remove(connection);
+    completeIfDrained();
+    return wasHere;
+  }
+
+  private void completeIfDrained() {
+    if (isStopping && connections.isEmpty()) {
+      drained.tryComplete();
+    }
   }
 
   /** Whether this loop has room for that visitor, which then has it until {@link #dismiss}. Both on any thread. */
@@ -109,7 +122,8 @@ final class BridgeListener implements HostPart {
   /** Accepts no more connections and ends the others. */
   Future<Void> stop() {
     return onLoop(() -> {
-      Future<Void> closed = server.shutdown(WIND_DOWN_MS, TimeUnit.MILLISECONDS);
+      Future<Void> closed = server != null ? server.shutdown(WIND_DOWN_MS, TimeUnit.MILLISECONDS)
+          : Future.any(drained.future(), loop.context().timer(WIND_DOWN_MS, TimeUnit.MILLISECONDS)).mapEmpty();
       stopConnections();
       return closed;
     });
@@ -118,6 +132,7 @@ final class BridgeListener implements HostPart {
   private void stopConnections() {
     isStopping = true;
     List.copyOf(connections).forEach(BridgeConnection::stop);
+    completeIfDrained();
   }
 
   @Override
@@ -125,7 +140,11 @@ final class BridgeListener implements HostPart {
     context.owner().cancelTimer(sweep);
     return onLoop(() -> {
       stopConnections();
-      return server.close();
+      if (server != null) {
+        return server.close();
+      }
+      List.copyOf(connections).forEach(BridgeConnection::cut);
+      return Future.succeededFuture();
     });
   }
 }

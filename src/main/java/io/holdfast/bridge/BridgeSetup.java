@@ -17,8 +17,9 @@ import java.util.function.Supplier;
  * @param owed for answers that clients have not taken yet
  * @param pickles of clients with the shared key
  * @param usersPickles of the others
+ * @param isForCallers whether it is that of a {@link CallerBridge}
  */
 record BridgeSetup(Host host, BridgeOptions options, ConnectionLimiter limiter, Clock clock, String server,
     Supplier<byte[]> challenges, List<EventExecutor> loops, Map<Thread, BridgeListener> listeners, OwedMemory owed,
-    PickledValues pickles, PickledValues usersPickles) {
+    PickledValues pickles, PickledValues usersPickles, boolean isForCallers) {
 }

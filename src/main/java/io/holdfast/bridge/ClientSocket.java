@@ -13,11 +13,15 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +34,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter {
   /** A paused socket still reads so many pieces, to notice a client that has left. */
   private static final int READ_AHEAD = 16;
 
-  private final ConnectionBase ofVertx; // for its metrics
+  private final ConnectionBase ofVertx; // for its metrics; null if Vert.x has not accepted it, as is the next
   private final ChannelHandlerContext placeOfVertx;
   private final Channel channel;
   private final Queue<byte[]> unread = new ArrayDeque<>(0);
@@ -43,14 +47,37 @@ final class ClientSocket extends ChannelInboundHandlerAdapter {
     channel = placeOfVertx.channel();
   }
 
+  /** For a channel that is registered at the current event loop. */
+  ClientSocket(Channel accepted) {
+    ofVertx = null;
+    placeOfVertx = null;
+    channel = accepted;
+  }
+
+  /** Empty for a channel of the event bus, which also cannot {@linkplain #moveTo move}. */
+  Optional<SocketAddress> peer() {
+    return ofVertx != null ? Optional.ofNullable(ofVertx.remoteAddress())
+        : Optional.ofNullable((InetSocketAddress) channel.remoteAddress()).map(SocketAddress::inetSocketAddress);
+  }
+
+  /** Null without TLS. */
+  SSLSession tls() {
+    return ofVertx == null ? null : ofVertx.sslSession();
+  }
+
   /** @param closed runs on the loop that has the socket, perhaps inside a call of this class */
   void open(Consumer<byte[]> input, Runnable closed) {
     receiver = input;
     VanishedPeers.notice(channel);
+    channel.closeFuture().addListener(gone -> closed.run());
+    if (ofVertx == null) {
+      channel.pipeline().addLast(this);
+      return;
+    }
     ChannelInboundHandler replaced = (ChannelInboundHandler) placeOfVertx.handler();
     EventLoop itsLoop = channel.eventLoop();
     channel.pipeline().replace(replaced, "bridge", this);
-    channel.closeFuture().addListener(gone -> closed.run()).addListener(gone -> itsLoop.submit(() -> {
+    channel.closeFuture().addListener(gone -> itsLoop.submit(() -> {
       replaced.channelInactive(placeOfVertx); // so that Vert.x no longer counts the connection
       return null;
     }));
@@ -61,7 +88,9 @@ final class ClientSocket extends ChannelInboundHandlerAdapter {
     ByteBuf piece = (ByteBuf) message;
     byte[] bytes = ByteBufUtil.getBytes(piece);
     piece.release();
-    ofVertx.reportBytesRead(bytes.length);
+    if (ofVertx != null) {
+      ofVertx.reportBytesRead(bytes.length);
+    }
     if (!isPaused && unread.isEmpty()) {
       receiver.accept(bytes);
     } else if (unread.add(bytes) && unread.size() >= READ_AHEAD) {
@@ -107,7 +136,9 @@ final class ClientSocket extends ChannelInboundHandlerAdapter {
 
   /** @param done runs when the system has taken the bytes, or the socket is closed; perhaps before this returns */
   void write(Buffer bytes, Runnable done) {
-    ofVertx.reportBytesWritten(bytes.length());
+    if (ofVertx != null) {
+      ofVertx.reportBytesWritten(bytes.length());
+    }
     channel.writeAndFlush(((BufferInternal) bytes).getByteBuf()).addListener(written -> done.run());
   }
 

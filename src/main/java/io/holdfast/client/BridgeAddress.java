@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,20 +194,8 @@ public record BridgeAddress(String host, int port, Key key, long leaseMs, Option
     return new BridgeAddress(host, port, key, leaseMs, trustPath, user, certificate, name, hosts, patienceMs);
   }
 
-  /** The same hosts, the next one first. */
-  BridgeAddress next() {
-    if (others.isEmpty()) {
-      return this;
-    }
-    List<Other> after = new ArrayList<>(others);
-    Other first = after.remove(0);
-    after.add(new Other(host, port));
-    return new BridgeAddress(first.host, first.port, key, leaseMs, trustPath, user, certificate, name, after,
-        patienceMs);
-  }
-
   @Override
   public String toString() {
-    return host + ":" + port;
+    return port == 0 ? host : host + ":" + port;
   }
 }

@@ -1,9 +1,10 @@
 package io.holdfast.client;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.holdfast.client.bridge.BridgeDialer;
 import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.HostFrame;
+import io.holdfast.client.bridge.HostSocket;
+import io.holdfast.client.bridge.SocketLending;
 import io.holdfast.client.bridge.SocketLoan;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.SessionLife;
@@ -13,29 +14,21 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
-import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
-import io.holdfast.wire.FrameJson;
 import io.holdfast.wire.FrameOutput;
-import io.holdfast.wire.Json;
-import io.holdfast.wire.JsonScanner;
 import io.holdfast.wire.OldestRelease;
 import io.holdfast.wire.WireError;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
-import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.impl.ConnectionBase;
-import java.io.IOException;
-import java.nio.channels.WritableByteChannel;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * One connection to a bridge: the handshake, then frames both ways. Used on one context only; a {@link BridgePath} has
@@ -49,42 +42,33 @@ final class BridgeLink implements FrameDecoder.Sink {
   private static final long PROVE = 2;
   /** Answers of calls have numbers from here. */
   static final long FIRST_CALL = 3;
-  private static final byte[] MESSAGE_TO = Json.ascii("{\"type\":\"message\",\"address\":");
-  private static final byte[] WITH_RESULT = Json.ascii(",\"headers\":{},\"body\":{\"result\":");
-  private static final byte[] RESULT_END = Json.ascii("},\"send\":true");
 
   private final ContextInternal context;
-  private final NetSocket socket;
-  private final WritableByteChannel lendable; // null if this socket cannot be lent
+  private final HostSocket socket;
+  private final SocketLending lending;
   private final BridgeAddress address;
   private final BridgePath path;
   private final byte[] nonce = CallFrames.nonce();
   private final Optional<Welcome> before;
   private final Promise<BridgeLink> ready;
   private final FrameDecoder decoder = new FrameDecoder(FRAME_LIMIT, this);
+  private final HostFrame frame = new HostFrame();
   private FrameOutput out = new FrameOutput(FRAME_LIMIT);
   private byte[] challenge;
   private Welcome welcome; // null until the handshake is over
   private long provedMs;
-  private SocketLoan loan; // null unless another thread may be writing
   private boolean flushWaits;
   private boolean closed;
   private boolean heard;
   private long unsentBytes;
+  private int loneFrameBytes; // the length of a frame that is all that has just been read
   private HoldfastException said; // the host's last error that belongs to no call
 
-  // the frame being read
-  private String type;
-  private String to;
-  private Value result;
-  private boolean confirm;
-  private boolean reachesLeader;
-
-  private BridgeLink(ContextInternal context, NetSocket socket, BridgeAddress address, BridgePath path,
+  private BridgeLink(ContextInternal context, HostSocket socket, BridgeAddress address, BridgePath path,
       Optional<Welcome> before) {
     this.context = context;
     this.socket = socket;
-    lendable = SocketLoan.channelOf(socket);
+    lending = new SocketLending(socket, context, () -> context.nettyEventLoop().execute(this::flush));
     this.address = address;
     this.path = path;
     this.before = before;
@@ -102,13 +86,12 @@ final class BridgeLink implements FrameDecoder.Sink {
     return dialer.connect(address)
         .recover(e -> Future.failedFuture(new Unavailable("no connection to " + address + ": " + e.getMessage()
             + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()))))
-        .compose(socket -> new BridgeLink(context, socket, address, path, before).start(dialer));
+        .compose(socket -> new BridgeLink(context, socket, address, path, before).start())
+        .recover(e -> Future.failedFuture(dialer.meaningOf(e)));
   }
 
-  private Future<BridgeLink> start(BridgeDialer dialer) {
-    socket.handler(this::received);
-    socket.closeHandler(gone -> closed());
-    socket.exceptionHandler(dialer::failed); // the close follows
+  private Future<BridgeLink> start() {
+    socket.open(this::received, this::closed);
     CallFrames.auth(out, HELLO, DictValue.of("op", "hello"));
     flush();
     long deadline = context.setTimer(HANDSHAKE_MS, late -> abandon(
@@ -132,6 +115,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private void received(Buffer buffer) {
     heard = true;
     path.arriving();
+    loneFrameBytes = decoder.heldBytes() == 0 ? buffer.length() - FrameDecoder.HEADER : -1;
     try {
       decoder.feed(buffer);
     } catch (BadLength e) {
@@ -144,17 +128,13 @@ final class BridgeLink implements FrameDecoder.Sink {
     if (closed) {
       return true;
     }
-    if (welcome != null && scanResult(new JsonScanner(bytes, offset, length))) {
-      return true;
-    }
-    to = null;
     try {
-      FrameJson.read(bytes, offset, length, this::readTokens);
+      frame.read(bytes, offset, length);
       dispatch(bytes, offset, length);
     } catch (MalformedValue e) {
-      long number = number(to);
-      if (number >= FIRST_CALL) {
-        path.answered(number, null, new Unknown("the host answered the call, but the answer cannot be read: "
+      lending.heard(false);
+      if (frame.number >= FIRST_CALL) {
+        path.answered(frame.number, null, new Unknown("the host answered the call, but the answer cannot be read: "
             + e.getMessage()), false);
       } else {
         abandon(noBridge(e));
@@ -163,68 +143,21 @@ final class BridgeLink implements FrameDecoder.Sink {
     return true;
   }
 
-  /** Takes the usual answer, as hosts write it. Returns false for any other frame. */
-  private boolean scanResult(JsonScanner in) {
-    long number = in.skip(MESSAGE_TO) ? number(in.text()) : -1;
-    Value plain = number >= FIRST_CALL && in.skip(WITH_RESULT) ? in.value() : null;
-    boolean isUsual = plain != null && in.skip(RESULT_END) && in.endsFrame();
-    if (isUsual) {
-      path.answered(number, plain, null, false);
-    }
-    return isUsual;
-  }
-
-  private void readTokens(JsonParser in) throws IOException {
-    type = "";
-    to = null;
-    result = NoneValue.NONE;
-    confirm = false;
-    reachesLeader = true;
-    if (in.nextToken() != JsonToken.START_OBJECT) {
-      throw new MalformedValue("a frame is a JSON object");
-    }
-    for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-      JsonToken token = in.nextToken();
-      if (name.equals("type") && token == JsonToken.VALUE_STRING) {
-        type = in.getText();
-      } else if (name.equals("address") && token == JsonToken.VALUE_STRING) {
-        to = in.getText();
-      } else if (name.equals("body") && token == JsonToken.START_OBJECT && challenge != null && welcome != null) {
-        readResult(in);
-      } else if (name.equals("leader") && token == JsonToken.VALUE_FALSE) {
-        reachesLeader = false;
-      } else if (name.equals("mark") && token == JsonToken.VALUE_STRING) {
-        path.mark = in.getText();
-      } else {
-        in.skipChildren();
-      }
-    }
-  }
-
-  private void readResult(JsonParser in) throws IOException {
-    for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-      in.nextToken();
-      if (name.equals("result")) {
-        result = ValueJson.read(in);
-      } else if (name.equals("confirm")) {
-        confirm = in.currentToken() == JsonToken.VALUE_TRUE;
-      } else {
-        in.skipChildren();
-      }
-    }
-  }
-
   private void dispatch(byte[] bytes, int offset, int length) {
-    long number = number(to);
-    if (type.equals("message")) {
+    long number = frame.number;
+    path.mark = frame.mark == null ? path.mark : frame.mark;
+    if (frame.type.equals(HostFrame.MESSAGE)) {
       if (number >= FIRST_CALL) {
-        path.answered(number, result, null, confirm);
+        lending.heard(length == loneFrameBytes && length + FrameDecoder.HEADER <= SocketLoan.MOST_BYTES
+            && !frame.confirm);
+        path.answered(number, frame.result, null, frame.confirm);
       } else if (number >= 0) {
         handshake(number, (DictValue) ValueJson.fromBytes(bytes, offset, length));
       }
-    } else if (type.equals("pong")) {
-      path.ponged(reachesLeader);
-    } else if (type.equals("err")) {
+    } else if (frame.type.equals("pong")) {
+      path.ponged(frame.reachesLeader);
+    } else if (frame.type.equals("err")) {
+      lending.heard(false);
       HoldfastException failure = WireError.read((DictValue) ValueJson.fromBytes(bytes, offset, length));
       if (number >= FIRST_CALL) {
         path.answered(number, null, failure, false);
@@ -239,21 +172,6 @@ final class BridgeLink implements FrameDecoder.Sink {
 
   private Unavailable noBridge(Exception why) {
     return new Unavailable(address + " does not speak the protocol of a bridge: " + why.getMessage());
-  }
-
-  private static long number(String text) {
-    if (text == null || text.isEmpty() || text.length() > 18) {
-      return -1;
-    }
-    long number = 0;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c < '0' || c > '9') {
-        return -1;
-      }
-      number = 10 * number + c - '0';
-    }
-    return number;
   }
 
   // ---------------------------------------------------------------- the handshake
@@ -313,11 +231,15 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** Where frames are written to. They are sent at the end of this turn of the event loop. */
   FrameOutput out() {
     path.calls.endLoan();
+    flushSoon();
+    return out;
+  }
+
+  private void flushSoon() {
     if (!flushWaits) {
       flushWaits = true;
       context.nettyEventLoop().execute(this::flush);
     }
-    return out;
   }
 
   /** Tells the host that the program has the result of that call. */
@@ -330,59 +252,51 @@ final class BridgeLink implements FrameDecoder.Sink {
     return unsentBytes + out.size();
   }
 
+  /** While a caller uses the socket, this does nothing. The caller has it called again afterwards. */
   private void flush() {
     flushWaits = false;
-    if (loan != null && !takeBack()) {
-      return;
+    Buffer unread = null;
+    if (lending.isLent()) {
+      path.calls.endLoan();
+      SocketLoan ended = lending.takeBack();
+      if (ended == null) {
+        return;
+      }
+      unread = ended.unread();
+      Buffer rest = ended.unwritten();
+      if (rest == null) {
+        cut(said);
+      } else if (rest.length() > 0) {
+        write(rest);
+      }
     }
     if (out.size() > 0) {
       write(out.take());
     }
     path.receipts.sent();
+    if (unread != null) { // last, because an answer may begin the next loan
+      context.dispatch(unread, this::received);
+    }
   }
 
   private void write(Buffer bytes) {
     if (!closed) {
       int size = bytes.length();
       unsentBytes += size;
-      socket.write(bytes).onComplete(done -> {
+      socket.write(bytes, () -> {
         unsentBytes -= size;
         path.calls.places.sendWaiting();
       });
     }
   }
 
-  /** Null unless all that was written so far has left. End the loan before this one first. */
-  SocketLoan lend(long number) {
-    if (lendable == null || closed || flushWaits || unsentBytes() > 0 || loan != null && !loan.isDone()) {
-      return null;
-    }
-    forgetLoan();
-    loan = new SocketLoan(lendable, out.limit(), welcome, number, () -> context.nettyEventLoop().execute(this::flush));
-    return loan;
-  }
-
-  /** Returns false while the caller still writes. It has {@link #flush} called again afterwards. */
-  private boolean takeBack() {
-    path.calls.endLoan();
-    SocketLoan ended = loan;
-    if (!ended.isDone() && ended.awaitCaller()) {
-      return false;
-    }
-    forgetLoan();
-    if (!ended.isDone() && ended.rest() == null) {
-      cut(said);
-    } else if (!ended.isDone()) {
-      write(ended.rest());
-    }
-    return true;
-  }
-
-  private void forgetLoan() {
-    if (loan != null) {
-      ((ConnectionBase) socket).reportBytesWritten(loan.written()); // for the metrics of Vert.x
-      loan = null;
-    }
+  /**
+   * Null unless all that was written so far has left. End the loan before this one first.
+   *
+   * @param isCurrent as in {@link SocketLoan.Reading}; null if the socket may bring more than the answer of the next call
+   */
+  SocketLoan lend(long number, BooleanSupplier isCurrent) {
+    return closed || flushWaits || unsentBytes() > 0 ? null : lending.lend(out.limit(), welcome, number, isCurrent);
   }
 
   // ---------------------------------------------------------------- the end
@@ -404,7 +318,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   void cut(HoldfastException reason) {
     said = reason;
     closed();
-    ((NetSocketInternal) socket).channelHandlerContext().close();
+    socket.cut();
   }
 
   /** A client believes the TLS handshake over before the host has looked at its certificate. */
@@ -419,8 +333,9 @@ final class BridgeLink implements FrameDecoder.Sink {
       return;
     }
     closed = true;
+    lending.close();
     HoldfastException reason = said != null ? said : new Unavailable("the connection to " + address + " broke"
-        + (challenge == null ? " before the host said anything; " + likelyReason() : ""));
+        + (challenge == null && !path.isLocal() ? " before the host said anything; " + likelyReason() : ""));
     if (!ready.tryFail(reason)) {
       path.broken(this, reason);
     }

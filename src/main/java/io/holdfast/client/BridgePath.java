@@ -5,12 +5,15 @@ import io.holdfast.client.bridge.CallFrames;
 import io.holdfast.client.bridge.Lookout;
 import io.holdfast.client.bridge.Receipts;
 import io.holdfast.client.bridge.Retries;
+import io.holdfast.client.bridge.VoterDialer;
+import io.holdfast.client.bridge.Voters;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Host;
 import io.holdfast.model.Call;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -25,12 +28,15 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the bridge of a host in another JVM. Its session survives broken connections.
@@ -49,6 +55,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class BridgePath implements CallPath {
+  private static final Logger log = LoggerFactory.getLogger(SharedObjects.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long GOODBYE_MS = 2_000;
 
@@ -95,12 +102,12 @@ public final class BridgePath implements CallPath {
   private long ticker;
 
   /** On the context, so that the NetClient belongs to it: Vert.x keeps those of others until it is closed itself. */
-  private BridgePath(ContextInternal context, CloseFuture owner, BridgeAddress address, Promise<BridgePath> connected) {
+  private BridgePath(ContextInternal context, CloseFuture owner, BridgeDialer dialer, Promise<BridgePath> connected) {
     this.context = context;
     this.owner = owner;
-    this.address = address;
+    this.dialer = dialer;
     this.connected = connected;
-    dialer = new BridgeDialer(context, address);
+    address = dialer.first();
     calls = new PendingCalls(context, this);
   }
 
@@ -120,6 +127,21 @@ public final class BridgePath implements CallPath {
    * @param sharesLoop whether the path runs on the event loop of the caller, if that has one
    */
   static Future<BridgePath> connect(Vertx vertx, BridgeAddress address, long waitMs, boolean sharesLoop) {
+    return connect(vertx, own -> new BridgeDialer(own, address), waitMs, sharesLoop);
+  }
+
+  /**
+   * Connects to the voters of this clustered Vert.x, of which one must have made an offer. Call it outside verticles,
+   * or the client ends with that verticle.
+   *
+   * @param leaseMs negative for the usual one
+   */
+  static Future<BridgePath> connectToVoters(Vertx vertx, long leaseMs) {
+    return connect(vertx, own -> new VoterDialer(own, Voters.of(vertx), leaseMs), 0, false);
+  }
+
+  private static Future<BridgePath> connect(Vertx vertx, Function<ContextInternal, BridgeDialer> dialer, long waitMs,
+      boolean sharesLoop) {
     VertxInternal internal = (VertxInternal) vertx;
     if (internal.closeFuture().isClosed()) {
       return Future.failedFuture(new Unavailable("this Vert.x instance is closed; use another"));
@@ -133,7 +155,7 @@ public final class BridgePath implements CallPath {
         .withCloseFuture(new CloseFuture());
     ContextInternal own = (sharesLoop && caller != null ? builder.withEventLoop(caller.nettyEventLoop()) : builder)
         .build();
-    own.runOnContext(start -> new BridgePath(own, owner, address, connected).begin(waitMs));
+    own.runOnContext(start -> new BridgePath(own, owner, dialer.apply(own), connected).begin(waitMs));
     return connected.future();
   }
 
@@ -193,8 +215,8 @@ public final class BridgePath implements CallPath {
 
   /** Turns to the next host. @return false when each of them was tried once */
   private boolean nextOfRound() {
-    address = address.next();
-    tried = (tried + 1) % (address.others().size() + 1);
+    address = dialer.after(address);
+    tried = (tried + 1) % dialer.count(address);
     return tried > 0;
   }
 
@@ -205,10 +227,10 @@ public final class BridgePath implements CallPath {
     inCluster = SessionLife.inCluster(welcome.leaseMs(), opened.provedMs());
     session = welcome.session();
     life = new SessionLife(welcome.leaseMs(), opened.provedMs());
-    List<BridgeAddress> others = Stream.iterate(address, BridgeAddress::next).skip(1).limit(address.others().size())
-        .toList();
-    lookout = welcome.node().filter(node -> !others.isEmpty() && welcome.leaseMs() > 0)
-        .map(node -> new Lookout(context, dialer, address.key().bytes(), others, node, this::moveTo)).orElse(null);
+    dialer.works(address);
+    lookout = welcome.node().filter(node -> (dialer.count(address) > 1 || isLocal()) && welcome.leaseMs() > 0)
+        .map(node -> new Lookout(context, dialer, address, each -> each.key().bytes(), node, this::moveTo))
+        .orElse(null);
     inDoubt = false;
     pings.clear();
     trouble = null;
@@ -223,6 +245,11 @@ public final class BridgePath implements CallPath {
       receipts.forget();
     }
     calls.connected(welcome);
+  }
+
+  @Override
+  public boolean isLocal() {
+    return dialer.isOfOwnCluster();
   }
 
   @Override
@@ -247,10 +274,10 @@ public final class BridgePath implements CallPath {
     return inDoubt || !id.equals(session) || id.equals(givenUp);
   }
 
-  /** While the host is silent, {@link #tick} decides. */
+  /** While the host of another cluster is silent, {@link #tick} decides. */
   @Override
   public long confirmedUntilMs() {
-    return missesLeader ? inCluster.surelyUntilMs() : Long.MAX_VALUE;
+    return missesLeader || isLocal() ? inCluster.surelyUntilMs() : Long.MAX_VALUE;
   }
 
   @Override
@@ -284,6 +311,9 @@ public final class BridgePath implements CallPath {
   public void call(Call call) {
     if (closed) { // also when Vert.x is, whose event loops take nothing then
       call.fail(new Unavailable("this client is closed"));
+    } else if (dialer.isOfOwnCluster() && call.origin() != null && call.origin().scope() != null) {
+      // This node has started a host since, and only that can take the call into the transaction of its caller.
+      Host.of(context.owner()).ifPresentOrElse(host -> host.router().call(call), () -> calls.add(call));
     } else {
       calls.add(call);
     }
@@ -328,11 +358,21 @@ public final class BridgePath implements CallPath {
     }
   }
 
+  /** Null while a pong is due. Otherwise it says, on any thread, whether {@link #arriving} would have nothing to do. */
+  BooleanSupplier whileCurrent() {
+    SessionLife present = life;
+    return pings.isEmpty() ? () -> !present.mayHaveEnded(nowMs()) && !mayHaveEnded(session) : null;
+  }
+
   /**
    * Whether the session counts as lost by then. What it holds may belong to others when its lease is over. If it holds
-   * nothing there is more time: a host that was restarted may still resume it.
+   * nothing there is more time: a host that was restarted may still resume it. A node of the cluster behaves as one
+   * with a host does: it keeps trying, unless a holder has asked to hear of a loss.
    */
   private boolean isLost(long ms) {
+    if (isLocal()) {
+      return mayHaveEnded(session);
+    }
     return mayHaveEnded(session) || (calls.holds() ? life.mayHaveEnded(ms) : welcome.leaseMs() > 0
         && life.silentFor(ms) >= Math.max(SessionLife.surely(welcome.leaseMs()), address.patienceMs()));
   }
@@ -356,7 +396,7 @@ public final class BridgePath implements CallPath {
 
   private void moveTo(BridgeAddress other) {
     better = other;
-    link.cut(new Unavailable(address + " is cut off from its cluster"));
+    link.cut(new Unavailable(address + " is cut off from its cluster, or no longer leads it"));
   }
 
   /** The connection has ended. @param reason the most likely one */
@@ -366,7 +406,7 @@ public final class BridgePath implements CallPath {
     }
     link = null;
     trouble = reason;
-    BridgeAddress next = better == null ? address.next() : better; // most likely its host is gone
+    BridgeAddress next = better == null ? dialer.after(address) : better; // most likely its host is gone
     better = null;
     if (lookout != null) {
       lookout.stop();
@@ -450,6 +490,10 @@ public final class BridgePath implements CallPath {
     doubt();
     welcome = null;
     floor = received.getAsLong();
+    if (isLocal() && calls.holds()) { // its program has set no handler, and need not watch its locks
+      log.warn("this client has lost its session, and all that it held: {}. Its next calls have a new session",
+          trouble.getMessage());
+    }
     calls.sessionLost();
     context.runOnContext(told -> sessionLost.run()); // a turn of its own: what it throws stops nothing here
   }
@@ -494,7 +538,8 @@ public final class BridgePath implements CallPath {
 
   @Override
   public Future<CallPath> openAnother(long leaseMs) {
-    return connect(context.owner(), address.withLeaseMs(leaseMs)).map(path -> path);
+    return (isLocal() ? connectToVoters(context.owner(), leaseMs)
+        : connect(context.owner(), address.withLeaseMs(leaseMs))).map(path -> path);
   }
 
   @Override

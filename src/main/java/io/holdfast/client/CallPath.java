@@ -34,8 +34,13 @@ public interface CallPath {
     return deadlineMs;
   }
 
-  /** Whether the calls go to the host of this JVM. */
+  /** Whether the calls go to the host of this JVM, or to the cluster of its Vert.x. */
   default boolean isLocal() {
+    return false;
+  }
+
+  /** Whether the client has to hold back the calls that are too many or too early, because this path does not. */
+  default boolean needsOutlet() {
     return false;
   }
 

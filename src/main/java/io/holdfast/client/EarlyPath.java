@@ -2,44 +2,40 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
-import io.holdfast.host.VertxHost;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
+import java.util.function.LongSupplier;
 
 /**
- * The path of a client that has connected before its cluster has a host. It becomes a {@link LocalPath} when one has
- * started. Its clock stands still until then, so that calls behave as if they had been made at that moment.
+ * The path of a client that has connected before its cluster has a host. It becomes the real path when there is one.
+ * Its clock stands still until then, so that calls behave as if they had been made at that moment.
  */
 final class EarlyPath implements CallPath {
   /** Stands for the first session until that is open. */
   private static final String FIRST_SESSION = "not-open-yet";
 
-  private final Promise<Host> host = Promise.promise();
-  private final Future<OpenPath> open = host.future().map(LocalPath::new)
-      .map(path -> new OpenPath(path, path.session(), path.nowMs()));
+  private final Promise<CallPath> real;
+  private final Future<OpenPath> open;
 
-  private record OpenPath(LocalPath path, String firstSession, long sinceMs) {
+  private record OpenPath(CallPath path, String firstSession, long sinceMs) {
   }
 
-  EarlyPath(Future<Host> serving) {
-    serving.onComplete(host::tryComplete, host::tryFail);
+  /** @param real this fails it if the client is closed first */
+  EarlyPath(Promise<CallPath> real) {
+    this.real = real;
+    open = real.future().map(path -> new OpenPath(path, path.session(), path.nowMs()));
   }
 
-  /** Completes when the cluster serves, or is found to have no host, because the caller may be about to start one. */
-  static Future<CallPath> connect(Vertx vertx) {
-    ClientHost awaited = VertxHost.of(vertx).await();
-    ContextInternal caller = ContextInternal.current();
-    Promise<CallPath> connected = caller != null && caller.owner() == vertx ? caller.promise() : Promise.promise();
-    awaited.searched().<CallPath>compose(over -> awaited.serving().isComplete() ? awaited.serving().map(LocalPath::new)
-        : Future.succeededFuture(new EarlyPath(awaited.serving()))).onComplete(connected);
-    return connected.future();
+  /** For a host that starts in this JVM. */
+  static EarlyPath to(Future<Host> serving) {
+    Promise<CallPath> real = Promise.promise();
+    serving.map(host -> real.future().isComplete() ? null : new LocalPath(host))
+        .onComplete(real::tryComplete, real::tryFail);
+    return new EarlyPath(real);
   }
 
   @Override
@@ -49,6 +45,11 @@ final class EarlyPath implements CallPath {
 
   @Override
   public boolean isLocal() {
+    return true;
+  }
+
+  @Override
+  public boolean needsOutlet() {
     return true;
   }
 
@@ -97,6 +98,11 @@ final class EarlyPath implements CallPath {
   }
 
   @Override
+  public void onGoodbye(LongSupplier floor) {
+    open.onSuccess(now -> now.path.onGoodbye(floor));
+  }
+
+  @Override
   public void call(Call call) {
     open.onComplete(now -> now.path.call(call.caller().session().equals(FIRST_SESSION) ? inSession(call) : call),
         never -> call.fail(HoldfastException.ofCallNotMade(never)));
@@ -117,7 +123,7 @@ final class EarlyPath implements CallPath {
 
   @Override
   public Future<Void> close() {
-    host.tryFail(new Unavailable("this client was closed before its cluster had a host; connect another"));
+    real.tryFail(new Unavailable("this client was closed before its cluster had a host; connect another"));
     return open.compose(now -> now.path.close(), never -> Future.succeededFuture());
   }
 }

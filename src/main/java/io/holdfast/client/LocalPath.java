@@ -42,9 +42,9 @@ final class LocalPath implements CallPath, Session.Attachment {
   static Future<CallPath> connect(Vertx vertx) {
     Optional<Host> there = Host.of(vertx);
     if (there.isPresent() && VertxHost.of(vertx).isAwaited()) {
-      return Future.succeededFuture(new EarlyPath(VertxHost.of(vertx).await().serving()));
+      return Future.succeededFuture(EarlyPath.to(VertxHost.of(vertx).await().serving()));
     } else if (there.isEmpty() && vertx.isClustered() && !((VertxInternal) vertx).closeFuture().isClosed()) {
-      return EarlyPath.connect(vertx);
+      return ClusterCaller.connect(vertx);
     }
     return there.map(Future::succeededFuture).orElseGet(() -> Host.start(vertx, new HostOptions()))
         .recover(e -> Host.of(vertx).map(Future::succeededFuture).orElse(Future.failedFuture(e))) // another was faster
@@ -75,6 +75,11 @@ final class LocalPath implements CallPath, Session.Attachment {
   @Override
   public boolean isLocal() {
     return true;
+  }
+
+  @Override
+  public boolean needsOutlet() {
+    return repeats();
   }
 
   @Override

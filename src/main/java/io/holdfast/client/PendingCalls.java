@@ -15,6 +15,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.object.BusCall;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.FrameOutput;
@@ -106,7 +107,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   }
 
   private void cancelWhenAsked(Call call, long number) {
-    call.onCancel(() -> onLoop(() -> cancel(number)));
+    call.onCancel(() -> onLoop(() -> cancel(call, number)));
   }
 
   private void onLoop(Runnable task) {
@@ -190,7 +191,8 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   }
 
   private boolean isOfThisSession(Call call) {
-    return call.caller().session() == null || call.caller().session().equals(path.session());
+    return call instanceof BusCall || call.caller().session() == null
+        || call.caller().session().equals(path.session());
   }
 
   // ---------------------------------------------------------------- sending
@@ -226,7 +228,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     BridgeLink link = path.link;
     long now = path.nowMs();
     try {
-      CallFrames.call(link.out(), data, waiting.number, now, link.welcome());
+      CallFrames.call(link.out(), waiting.call, data, waiting.number, now, link.welcome());
     } catch (FrameOutput.FrameTooLong e) {
       refuse(waiting, new TooLarge(waiting.call + " did not run: it is " + e.getMessage()
           + ", the limit of a frame"));
@@ -261,9 +263,9 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     }
   }
 
-  private void cancel(long number) {
+  private void cancel(Call call, long number) {
     PendingCall waiting = pending.get(number);
-    if (waiting == null || waiting.cancelled) {
+    if (waiting == null || waiting.call != call || waiting.cancelled) { // the calls of a loan share their number
       return;
     }
     waiting.cancelled = true;
@@ -276,11 +278,11 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
 
   // ---------------------------------------------------------------- lending the socket
 
-  /** Lends the socket if the next call would be sent at once. */
-  private void lend() {
+  /** Lends the socket if the next call would be sent at once. @param afterAnswer whether one has just been read */
+  private void lend(boolean afterAnswer) {
     endLoan();
     if (path.link != null && path.welcome != null && path.closing == null && places.hasRoom()) {
-      loan = path.link.lend(nextNumber++);
+      loan = path.link.lend(nextNumber++, afterAnswer && pending.isEmpty() ? path.whileCurrent() : null);
     }
   }
 
@@ -293,10 +295,10 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     loan = null;
     SocketLoan.LentCall lent = ending.end();
     if (lent != null) {
-      PendingCall written = new PendingCall(lent.call(), ending.number(), lent.sentMs());
+      PendingCall written = new PendingCall(lent.call, ending.number(), lent.sentMs);
       remember(written);
       places.addSent(written);
-      sent(written, lent.sentMs());
+      sent(written, lent.sentMs);
     }
   }
 
@@ -321,7 +323,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     boolean othersWait = forget(answered);
     path.proved(answered.sentMs);
     if (sentSinceAnswer == 1) { // calls that come together are cheaper in one write of the loop
-      lend(); // before the caller wakes
+      lend(true); // before the caller wakes
     }
     sentSinceAnswer = 0;
     Call call = answered.call;
@@ -406,7 +408,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
         waiting -> refuse(waiting, !isConnected ? notConnected(waiting.call) : new Unavailable(waiting.call
             + " did not run: it has waited for " + address.patienceMs() + " ms, because " + address + " has "
             + places.inFlight() + " unanswered calls, its limit")));
-    lend();
+    lend(false);
   }
 
   private void failOverdue(long now, boolean isConnected) {

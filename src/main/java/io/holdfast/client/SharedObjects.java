@@ -243,7 +243,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** A client of a host that will start on this Vert.x instance. Its calls and their deadlines wait for that. */
   @ApiStatus.Internal
   public static SharedObjects beforeHost(Vertx vertx, Future<Host> serving) {
-    return over(vertx, new EarlyPath(serving));
+    return over(vertx, EarlyPath.to(serving));
   }
 
   /** A client on a connection that was opened with {@link BridgePath#connect}, or on any other path. */

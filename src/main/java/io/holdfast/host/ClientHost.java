@@ -6,12 +6,11 @@ import io.vertx.core.Vertx;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The host that a client starts on a clustered Vert.x that has none. It only passes calls on, and must not be in the
- * way of a host that the program starts later. Thread-safe.
+ * The host with which a node joins a cluster without a log, or a cluster whose secret it has. It only passes calls on,
+ * and must not be in the way of a host that the program starts later. Thread-safe.
  *
  * <p>While it waits for a leader, nobody has a session in it, so it stops and the clients get the later host. Once it
- * serves, it {@link Host#takeOver becomes} that host, so that sessions and calls continue. If that host is a voter,
- * this one {@link VertxHost#setGuestAside runs beside it}.
+ * serves, it {@link Host#takeOver becomes} that host, so that sessions and calls continue.
  */
 @ApiStatus.Internal
 public final class ClientHost {

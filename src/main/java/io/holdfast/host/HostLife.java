@@ -153,29 +153,6 @@ final class HostLife {
     });
   }
 
-  /** Whether this host has no secret, and reaches voters over the application's event bus. */
-  boolean isGuest() {
-    return directory instanceof ClusterDirectory cluster && cluster.isGuest();
-  }
-
-  /** Leaves this Vert.x instance to another host, and serves only the clients that it has. */
-  void stepAside() {
-    VertxHost.of(vertx).leave(host);
-    parts.address.takeMessagesOfThisNode(false);
-    ignoreCloseOfVertx();
-  }
-
-  /** Undoes {@link #stepAside}. Returns false if Vert.x is closing, or has a host. */
-  boolean stepBack() {
-    if (((VertxInternal) vertx).closeFuture().isClosed() || !VertxHost.of(vertx).enter(host)) {
-      return false;
-    }
-    ((VertxInternal) vertx).addCloseHook(closeHook);
-    parts.types.recipes().attach(parts.recipeObjects);
-    parts.address.takeMessagesOfThisNode(true);
-    return true;
-  }
-
   // ---------------------------------------------------------------- while it runs
 
   private void sweep() {

@@ -65,6 +65,16 @@ public final class VertxHost implements Shareable {
     return served == null && (host.get() == null || ofClients().isPresent());
   }
 
+  /** Whether a host runs, starts or is awaited. */
+  public synchronized boolean isInUse() {
+    return served != null || host.get() != null || isAwaited();
+  }
+
+  /** Whether the program has made this clustered instance itself, so that its node has no secret. */
+  public boolean isOnPlainCluster() {
+    return Platform.isPlainCluster(vertx);
+  }
+
   /** How many servers have begun to start so far. */
   synchronized int servers() {
     return servers;
@@ -161,26 +171,6 @@ public final class VertxHost implements Shareable {
   public Future<Optional<Host>> makeWay() {
     return Optional.ofNullable(clients.get()).map(ClientHost::stopIfUnused).orElseGet(Future::succeededFuture)
         .map(free -> ofClients());
-  }
-
-  /**
-   * Makes room for a host with the cluster's secret, if clients already call the voters as guests. Their host cannot
-   * become a voter, so it keeps running beside that one, with their sessions and calls. Call it after {@link #makeWay}.
-   *
-   * @return the step to take when the other host has stopped; empty if there are no such clients
-   */
-  public Optional<Supplier<Future<?>>> setGuestAside() {
-    ClientHost ofGuest = clients.get();
-    return ofClients().filter(host -> host.life.isGuest()).map(guest -> {
-      guest.life.stepAside();
-      return () -> {
-        if (!guest.life.stepBack()) {
-          return guest.stop();
-        }
-        clients.set(ofGuest);
-        return Future.succeededFuture();
-      };
-    });
   }
 
   /** The host, if a client has started it and nobody has taken it over. */

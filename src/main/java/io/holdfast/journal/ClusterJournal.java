@@ -457,6 +457,12 @@ public class ClusterJournal implements ReplicatedLog, Eraser.Provider {
     server.transport().passLinksTo(taker);
   }
 
+  /** So do the frames of the bridge, which begin with a zero. */
+  @ApiStatus.Internal
+  public void passCallersTo(LinkTaker taker) {
+    server.transport().passCallersTo(taker);
+  }
+
   /** Says where a voter listens now. */
   public static void setAddress(String voter, String host, int port) {
     VoterAddresses.set(voter, new InetSocketAddress(host, port));

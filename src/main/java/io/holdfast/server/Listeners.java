@@ -3,9 +3,12 @@ package io.holdfast.server;
 import io.holdfast.access.UsersReload;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.bridge.CallerBridge;
 import io.holdfast.host.Host;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.journal.Journal;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
@@ -47,8 +50,10 @@ final class Listeners {
   private final Optional<ClusterSettings> cluster;
   private final Optional<UsersReload> users;
   private final Duration grace;
+  private final Journal journal;
   private volatile Settings settings;
   private volatile Bridge bridge; // each is null unless it is open
+  private volatile CallerBridge callers;
   private volatile PythonEntrance python;
   private volatile HttpEntrance http;
 
@@ -57,6 +62,7 @@ final class Listeners {
     this.terminal = terminal;
     settings = setup.settings;
     grace = Duration.ofMillis(settings.whole(Setting.GRACE));
+    journal = setup.journal();
     key = setup.key;
     otherKeys = setup.otherKeys;
     templates = setup.input.templates();
@@ -71,7 +77,15 @@ final class Listeners {
   Future<Void> openForClients() {
     return bridgeAt.map(this::openBridge).orElseGet(Future::succeededFuture)
         .compose(opened -> pythonAt.map(this::openPython).orElseGet(Future::succeededFuture))
+        .compose(opened -> openForCallers())
         .compose(opened -> requireEntrance());
+  }
+
+  /** For the nodes without a host on the application's own clustered Vert.x. */
+  private Future<?> openForCallers() {
+    return cluster.isEmpty() || settings.embedding().isEmpty() || !host.vertx().isClustered() ? Future.succeededFuture()
+        : CallerBridge.start(host, journal instanceof ClusterJournal log ? log : null,
+            cluster.get().options().getHost(), settings.count(Setting.CONNECTIONS)).map(opened -> callers = opened);
   }
 
   /** Before the host has started, so that it can say how far it is. */
@@ -213,6 +227,9 @@ final class Listeners {
     if (bridge != null) {
       bridge.setConnections(settings.count(Setting.CONNECTIONS));
     }
+    if (callers != null) {
+      callers.setConnections(settings.count(Setting.CONNECTIONS));
+    }
     if (python != null) {
       python.setConnections(settings.count(Setting.PYTHON_CONNECTIONS));
     }
@@ -239,6 +256,7 @@ final class Listeners {
         .await(lastCalls)
         .await(host::comeToRest)
         .await(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),
+            callers == null ? Future.succeededFuture() : callers.stop(),
             python == null ? Future.succeededFuture() : python.stop()))
         .await(host::stop)
         .await(() -> http == null ? Future.succeededFuture() : http.stop())

@@ -88,7 +88,6 @@ public final class Server {
     List<Supplier<Future<?>>> steps = List.of(
         () -> VertxHost.of(vertx).makeWay().map(inUse -> ofClients = inUse.orElse(null)),
         this::open,
-        this::setGuestAside,
         () -> deployActors(new DeploymentOptions().setConfig(verticle.config()).setClassLoader(loader)),
         () -> ofClients != null ? takeOver() : platform().compose(this::startHost),
         program::restored,
@@ -128,16 +127,6 @@ public final class Server {
       toClose.push(() -> host == null ? setup.journal().close() : Future.succeededFuture()); // else the host has
       return opened;
     });
-  }
-
-  private Future<?> setGuestAside() {
-    if (setup.cluster().isPresent()) {
-      VertxHost.of(vertx).setGuestAside().ifPresent(afterwards -> {
-        ofClients = null;
-        toClose.addLast(afterwards);
-      });
-    }
-    return Future.succeededFuture();
   }
 
   /** Before the host starts, so that no call finds it without them. */

@@ -275,11 +275,15 @@ public final class CallFields {
    * Writes the body of a call in the session of its connection.
    *
    * @param nowMs the time on the clock of the call's deadline
+   * @param session null if the receiver knows it otherwise
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws io.holdfast.value.MalformedValue when an argument is nested too deep; the frame is removed then
    */
-  public static void write(FrameOutput out, CallData call, long nowMs) {
+  public static void write(FrameOutput out, CallData call, long nowMs, String session) {
     out.raw(OPERATION).text(call.operation());
+    if (session != null) {
+      out.raw(',').text("session").raw(':').text(session);
+    }
     write(out, call.arguments());
     if (call.arguments().overload() != null) {
       out.raw(OVERLOAD).text(call.arguments().overload());

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.holdfast.actor.Actors;
+import io.holdfast.bridge.CuttingProxy;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
@@ -16,6 +18,7 @@ import io.holdfast.host.Platform;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.network.CallerOffer;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
@@ -25,11 +28,15 @@ import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,8 +44,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -49,11 +58,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three voters with a secret and two partitions, and nodes of their Vert.x cluster without a host. */
+/**
+ * Three voters with a secret and two partitions, and nodes of their Vert.x cluster without a host. The ports of the
+ * voters are closed to {@link #caller}, so its frames take the event bus.
+ */
 @StartsCluster
 @Tag("lane:guides") @Tag("host/network") @Tag("server")
 class CallerWithoutHostTest {
-  private static final String LINKS = "holdfast.links.";
+  private static final String LINKS = CallerOffer.NODE_PREFIX;
   private static final AtomicInteger IDS = new AtomicInteger();
   private static final List<Vertx> VOTERS = new ArrayList<>();
   private static final Map<Vertx, JsonObject> CONFIGS = new HashMap<>();
@@ -107,10 +119,12 @@ class CallerWithoutHostTest {
       VOTERS.add(join());
     }
     caller = join();
+    int closed = Integer.parseInt(ClusterOfHosts.freeAddress().replaceFirst(".*:", ""));
+    redirect(caller, port -> closed);
     Future<SharedObjects> connecting = SharedObjects.connect(caller);
     for (Vertx voter : VOTERS) {
       await(voter.deployVerticle(Actors.of(DebtActor.class)));
-      for (String book : List.of("leader", "each", "all", "losses", "news")) {
+      for (String book : List.of("leader", "each", "all", "losses", "news", "port")) {
         await(voter.deployVerticle(SharedVerticle.durable(book, Book.class, Book::new)));
       }
       CONFIGS.put(voter, quiet(VerticleHost.config(directory, 3)));
@@ -132,6 +146,17 @@ class CallerWithoutHostTest {
       }
     });
     return node;
+  }
+
+  /** Changes the port in each offer that the node gets. */
+  private static void redirect(Vertx node, IntUnaryOperator port) {
+    node.eventBus().addInboundInterceptor(delivery -> {
+      if (delivery.message().address().equals(CallerOffer.OFFERS)
+          && delivery.message().body() instanceof JsonObject offer) {
+        offer.put("port", port.applyAsInt(offer.getInteger("port")));
+      }
+      delivery.next();
+    });
   }
 
   private static void startAll(List<Vertx> voters) {
@@ -156,8 +181,9 @@ class CallerWithoutHostTest {
   }
 
   @AfterEach
-  void mendTheBus() {
+  void mendTheCluster() {
     loses = node -> false;
+    startAll(VOTERS.stream().filter(voter -> !DEPLOYMENTS.containsKey(voter)).toList());
   }
 
   @Test
@@ -167,6 +193,7 @@ class CallerWithoutHostTest {
       Vertx other = join();
       SharedObjects its = await(SharedObjects.connect(other));
       assertThat(await(its.lock("door").acquire())).isTrue();
+      assertThat(Host.of(other)).isEmpty();
       Future<Boolean> next = own.acquire(Wait.forever());
       assertThat(await(own.locked())).isTrue();
       assertThat(next.isComplete()).isFalse();
@@ -276,6 +303,118 @@ class CallerWithoutHostTest {
     }
     assertThat(objects.session()).isEqualTo(session);
     await(held.release(), "the lock that it has held all the time");
+  }
+
+  /** The voter at which that client is connected now; null between two. */
+  private static Vertx voterOf(SharedObjects client) {
+    return VOTERS.stream().filter(voter -> Host.of(voter).orElseThrow().sessions().attachedHere()
+        .anyMatch(session -> session.id().equals(client.session()))).findAny().orElse(null);
+  }
+
+  private static boolean usesPort(SharedObjects client) {
+    return Stream.ofNullable(voterOf(client)).map(voter -> Host.of(voter).orElseThrow().sessions()
+        .find(client.session())).anyMatch(session -> !session.client().address().isEmpty());
+  }
+
+  @Test
+  void aCallerUsesThePortOfTheLeaderAndFollowsItToTheNext() {
+    Vertx other = join();
+    SharedObjects its = await(SharedObjects.connect(other));
+    BookView book = its.existing(BookView.class, "port");
+    await(its.lock("followed").acquire());
+    until("it uses the leader's port", () -> voterOf(its) == leadingVoter() && usesPort(its));
+    assertThat(usesPort(objects)).isFalse();
+
+    Vertx first = leadingVoter();
+    List<Future<Integer>> calls = new ArrayList<>();
+    Host.of(first).orElseThrow().handOver();
+    until("it has followed", () -> {
+      IntStream.range(0, 3).forEach(call -> calls.add(book.enter(calls.size())));
+      return voterOf(its) != first && voterOf(its) == leadingVoter() && usesPort(its);
+    });
+    assertLedger(book, calls);
+    assertThat(await(objects.lock("followed").locked())).isTrue();
+    await(other.close());
+    stopAll(List.of(first));
+    startAll(List.of(first));
+  }
+
+  @Test
+  void aCallerKeepsItsLockWhenOnlyItsWireToTheLeaderIsCut() {
+    Vertx other = join();
+    Vertx leader = leadingVoter();
+    Promise<Integer> ofLeader = Promise.promise();
+    leader.eventBus().<JsonObject>consumer(CallerOffer.OFFERS, offer -> {
+      if (offer.body().getBoolean("leads")) {
+        ofLeader.tryComplete(offer.body().getInteger("port"));
+      }
+    });
+    int port = await(ofLeader.future(), "an offer");
+    CuttingProxy wire = await(new CuttingProxy(other, port).open());
+    redirect(other, offered -> offered == port ? wire.port() : offered);
+    SharedObjects its = await(SharedObjects.connect(other));
+    until("it uses the leader's port", () -> voterOf(its) == leader && usesPort(its));
+
+    keepsItsLock(its, "cut", leader, () -> {
+      loses = node -> node == other;
+      wire.swallow(true);
+    });
+    await(other.close());
+  }
+
+  @Test
+  void aCallerKeepsItsLockWhileTheEventLoopOfItsConnectionIsBlocked() {
+    Vertx other = join();
+    Vertx leader = leadingVoter();
+    SharedObjects its = await(SharedObjects.connect(other));
+    until("it uses the leader's port", () -> voterOf(its) == leader && usesPort(its));
+    CompletableFuture<Void> freed = new CompletableFuture<>();
+    try {
+      keepsItsLock(its, "blocked", leader, () -> ((VertxInternal) leader).nettyEventLoopGroup()
+          .forEach(loop -> loop.execute(freed::join)), () -> freed.complete(null));
+    } finally {
+      freed.complete(null);
+    }
+    await(other.close());
+  }
+
+  private static void keepsItsLock(SharedObjects client, String name, Vertx leader, Runnable fault, Runnable... mend) {
+    SharedLock lock = client.lock(name);
+    Future<?> ended = lock.whenEnded(await(lock.lease()));
+    String session = client.session();
+    fault.run();
+    until("it has moved", () -> voterOf(client) != null && voterOf(client) != leader);
+    Stream.of(mend).forEach(Runnable::run);
+
+    assertThat(await(client.counter(name + "-after").add(1))).isOne();
+    assertThat(client.session()).isEqualTo(session);
+    assertThat(ended.isComplete()).isFalse();
+    await(lock.release(), "the lock that it has held all the time");
+  }
+
+  @Test
+  void aValueLargerThanTheWindowTakesTheEventBus() {
+    SharedQueue<String> queue = objects.queue("large", String.class);
+    String large = "0123456789".repeat(500_000);
+    await(queue.putNowait(large));
+    assertThat(await(queue.get(Wait.none()))).isEqualTo(large);
+  }
+
+  @Test
+  void aMessageOnTheEventBusKeepsItsOwnSession() {
+    await(objects.lock("by-message").locked());
+    JsonObject session = await(caller.eventBus().<JsonObject>request("holdfast.sessions", JsonObject.of("op", "open")))
+        .body();
+    JsonObject acquire = JsonObject.of("op", "acquire", "session", session.getString("session"), "call", 1, "floor", 1);
+    await(caller.eventBus().request("holdfast.object.by-message", acquire));
+    await(caller.eventBus().request("holdfast.object.by-message", acquire), "the answer of a repeat");
+    assertThat(await(objects.lock("by-message").locked())).isTrue();
+
+    await(caller.eventBus().request(session.getString("address"), session.copy().put("op", "close")));
+    assertThat(await(objects.lock("by-message").acquire(Wait.forever()))).isTrue();
+    assertThat(failureOf(caller.eventBus().request("holdfast.object.missing", JsonObject.of("op", "get"))))
+        .isInstanceOfSatisfying(ReplyException.class,
+            failure -> assertThat(failure.failureType()).isEqualTo(ReplyFailure.NO_HANDLERS));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import static io.holdfast.client.bridge.BridgeDialer.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,18 +17,18 @@ class BridgeAddressTest {
   void aListOfHostsIsTriedInItsOrderAgainAndAgain() {
     BridgeAddress first = BridgeAddress.of("one:1, two, [::1]:3", "key").withLeaseMs(7).withUser("ana");
     assertThat(first).hasToString("one:1");
-    BridgeAddress second = first.next();
+    BridgeAddress second = next(first);
     assertThat(second).hasToString("two:" + BridgeAddress.DEFAULT_PORT);
     assertThat(second.leaseMs()).isEqualTo(7);
     assertThat(second.user()).contains("ana");
-    assertThat(second.next()).hasToString("::1:3");
-    assertThat(second.next().next()).isEqualTo(first);
+    assertThat(next(second)).hasToString("::1:3");
+    assertThat(next(next(second))).isEqualTo(first);
   }
 
   @Test
   void aSingleHostIsItsOwnNext() {
     BridgeAddress only = BridgeAddress.of("one:1", "key");
-    assertThat(only.next()).isSameAs(only);
+    assertThat(next(only)).isSameAs(only);
   }
 
   @Test

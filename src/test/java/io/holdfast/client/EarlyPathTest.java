@@ -26,7 +26,7 @@ class EarlyPathTest {
   @Closing
   private final Vertx vertx = Vertx.vertx();
   private final Promise<Host> serving = Promise.promise();
-  private final EarlyPath path = new EarlyPath(serving.future());
+  private final EarlyPath path = EarlyPath.to(serving.future());
   private final SharedObjects objects = SharedObjects.over(vertx, path);
 
   private void startHost() {

@@ -1,5 +1,6 @@
 package io.holdfast.client.blocking;
 
+import io.holdfast.client.bridge.AnswerReaders;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Wait;
 import io.vertx.core.Context;
@@ -24,7 +25,12 @@ final class Answer<T> {
   /** Makes a call and waits for its result. An interrupt does not end the wait, and stays set. */
   static <T> T of(Supplier<Future<T>> call) {
     requireBlockingThread();
-    return new Answer<>(call.get()).result();
+    return to(call).result();
+  }
+
+  /** Makes a call whose answer this thread awaits without a time limit or an interrupt, so it may read it itself. */
+  static <T> Answer<T> to(Supplier<Future<T>> call) {
+    return new Answer<>(AnswerReaders.whileWaiting(call));
   }
 
   static void requireBlockingThread() {

@@ -92,7 +92,7 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     }
     Answer.requireBlockingThread();
     Answer<?> answer = BlockingCode.isInterruptible(method) ? interruptibly(proxy, operation, arguments)
-        : new Answer<>(operations.call(proxy, operation, arguments, null));
+        : Answer.to(() -> operations.call(proxy, operation, arguments, null));
     try {
       return answer.result();
     } catch (Failed failed) {

@@ -52,7 +52,7 @@ final class QueueView<E> extends AbstractQueue<E> implements BlockingQueue<E> {
   public boolean offer(E item) {
     requireItem(item);
     Answer.requireBlockingThread();
-    return wasAdded(new Answer<>(queue.putNowait(item)));
+    return wasAdded(Answer.to(() -> queue.putNowait(item)));
   }
 
   @Override

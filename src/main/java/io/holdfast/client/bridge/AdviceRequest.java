@@ -13,7 +13,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.NetSocket;
 
 /** Asks one host whether this client should move there, on a connection of its own. It has no effect at the host. */
 final class AdviceRequest implements FrameDecoder.Sink {
@@ -28,7 +27,7 @@ final class AdviceRequest implements FrameDecoder.Sink {
   private final boolean missesLeader;
   private final Promise<Boolean> advice = Promise.promise();
   private final FrameDecoder decoder = new FrameDecoder(FRAME_LIMIT, this);
-  private NetSocket socket;
+  private HostSocket socket;
   private byte[] challenge;
 
   /** @param node the client's host @param missesLeader whether that says so; otherwise it is silent */
@@ -43,7 +42,8 @@ final class AdviceRequest implements FrameDecoder.Sink {
   Future<Boolean> send(ContextInternal context, BridgeDialer dialer) {
     long deadline = context.setTimer(LONGEST_MS, late -> cancel());
     dialer.connect(address).onFailure(unreachable -> cancel()).onSuccess(connected -> {
-      socket = connected.handler(this::received).closeHandler(gone -> cancel()).exceptionHandler(broken -> cancel());
+      socket = connected;
+      socket.open(this::received, this::cancel);
       write(DictValue.of("op", "hello"));
       advice.future().onComplete(done -> connected.close());
     });
@@ -57,7 +57,7 @@ final class AdviceRequest implements FrameDecoder.Sink {
   private void write(DictValue body) {
     FrameOutput out = new FrameOutput(FRAME_LIMIT);
     CallFrames.auth(out, 1, body);
-    socket.write(out.take());
+    socket.write(out.take(), () -> { });
   }
 
   private void received(Buffer buffer) {

@@ -1,12 +1,15 @@
 package io.holdfast.client.bridge;
 
+import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.object.BusCall;
 import io.holdfast.system.RandomBytes;
 import io.holdfast.value.DictValue;
 import io.holdfast.wire.AuthProof;
 import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameOutput;
 import io.holdfast.wire.Json;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What a client writes to a bridge. */
@@ -29,14 +32,15 @@ public final class CallFrames {
   }
 
   /**
+   * @param of the call. If it is a message of the event bus, it keeps its own session, or has none
    * @throws FrameOutput.FrameTooLong when it does not fit a frame
    * @throws io.holdfast.value.MalformedValue when an argument is nested too deep; nothing is left of it then
    */
-  public static void call(FrameOutput out, CallData call, long number, long nowMs, Welcome host) {
+  public static void call(FrameOutput out, Call of, CallData call, long number, long nowMs, Welcome host) {
     String name = call.target().name();
     out.frame(host.isBinary(), json -> {
       json.raw(SEND).text(name.isEmpty() ? OBJECTS : OBJECT + name).raw(REPLY).number(number).raw(BODY);
-      CallFields.write(json, call, nowMs);
+      CallFields.write(json, call, nowMs, of instanceof BusCall ? Objects.toString(of.caller().session(), "") : null);
       json.raw('}');
     });
   }

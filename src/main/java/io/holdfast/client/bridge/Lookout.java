@@ -6,12 +6,14 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Looks for a better host while that of a connection is silent or reaches no leader. The client cannot tell a lost host
  * from a busy one, nor one that is cut off from an election. So it keeps its connection and asks the other hosts, all
- * at once, because any of them may be silent too. Used on the context of the path only.
+ * at once, because any of them may be silent too. It also tries an address that the dialer prefers, before the
+ * client leaves its own. Used on the context of the path only.
  */
 @ApiStatus.Internal
 public final class Lookout {
@@ -25,13 +27,14 @@ public final class Lookout {
 
   private final ContextInternal context;
   private final BridgeDialer dialer;
-  private final byte[] key;
-  private final List<BridgeAddress> addresses;
+  private final BridgeAddress present;
+  private final Function<BridgeAddress, byte[]> keys;
   private final String node;
   private final Consumer<BridgeAddress> move;
   private final List<Other> others = new ArrayList<>(); // empty while there is no trouble
   private Trouble trouble = Trouble.NONE;
   private boolean missesLeader;
+  private AdviceRequest probe; // null unless it is trying a better address
 
   private static final class Other {
     private final BridgeAddress address;
@@ -44,16 +47,16 @@ public final class Lookout {
   }
 
   /**
-   * @param addresses of the other hosts
+   * @param present the address of the connection
    * @param node what the host of the connection is called in its cluster
    * @param move gets the address of the better host
    */
-  public Lookout(ContextInternal context, BridgeDialer dialer, byte[] key, List<BridgeAddress> addresses, String node,
-      Consumer<BridgeAddress> move) {
+  public Lookout(ContextInternal context, BridgeDialer dialer, BridgeAddress present,
+      Function<BridgeAddress, byte[]> keys, String node, Consumer<BridgeAddress> move) {
     this.context = context;
     this.dialer = dialer;
-    this.key = key;
-    this.addresses = addresses;
+    this.present = present;
+    this.keys = keys;
     this.node = node;
     this.move = move;
   }
@@ -61,17 +64,17 @@ public final class Lookout {
   public void ponged(boolean reachesLeader) {
     missesLeader = !reachesLeader;
     if (reachesLeader) {
-      stop();
+      withdraw();
     }
   }
 
   public void tick(boolean isSilent, long nowMs) {
     Trouble now = isSilent ? Trouble.SILENT : missesLeader ? Trouble.NO_LEADER : Trouble.NONE;
     if (now != trouble) {
-      stop();
+      withdraw();
       trouble = now;
       if (now != Trouble.NONE) {
-        addresses.forEach(address -> others.add(new Other(address)));
+        dialer.others(present).forEach(address -> others.add(new Other(address)));
       }
     }
     for (Other other : List.copyOf(others)) {
@@ -80,10 +83,29 @@ public final class Lookout {
         ask(other);
       }
     }
+    if (probe == null && now == Trouble.NONE) {
+      dialer.better(present).ifPresent(this::probe);
+    }
+  }
+
+  /** Asked about no node, a host advises the move if it reaches a leader. */
+  private void probe(BridgeAddress better) {
+    AdviceRequest request = new AdviceRequest(better, keys.apply(better), "", false);
+    probe = request;
+    request.send(context, dialer).onSuccess(works -> {
+      if (probe == request) {
+        probe = null;
+        if (works) {
+          move.accept(better);
+        } else {
+          dialer.avoid(better);
+        }
+      }
+    });
   }
 
   private void ask(Other other) {
-    other.request = new AdviceRequest(other.address, key, node, trouble == Trouble.NO_LEADER);
+    other.request = new AdviceRequest(other.address, keys.apply(other.address), node, trouble == Trouble.NO_LEADER);
     Future<Boolean> advice = other.request.send(context, dialer);
     advice.onSuccess(shouldMove -> {
       other.request = null;
@@ -93,8 +115,18 @@ public final class Lookout {
     });
   }
 
-  /** Withdraws the questions: their answers would be about a trouble that is over. */
+  /** The connection has ended. */
   public void stop() {
+    withdraw();
+    AdviceRequest open = probe;
+    probe = null;
+    if (open != null) {
+      open.cancel();
+    }
+  }
+
+  /** Withdraws the questions: their answers would be about a trouble that is over. */
+  private void withdraw() {
     List<Other> asked = List.copyOf(others);
     others.clear();
     trouble = Trouble.NONE;

@@ -86,7 +86,7 @@ public final class CallMaker {
     this.path = path;
     exceptions = new NamedExceptions(vertx);
     clientsMemory = CallMemory.ClientsMemory.of(vertx);
-    outlet = path.isLocal() && path.repeats() ? new LocalOutlet(this, path.opened()) : null;
+    outlet = path.needsOutlet() ? new LocalOutlet(this, path.opened()) : null;
     lostHolds = new LostHolds(path, this::timerOfClient);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
@@ -217,7 +217,7 @@ public final class CallMaker {
       return null;
     }
     long bytes = WaitingBytes.of(arguments);
-    if (outlet == null && path.isLocal() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
+    if (path.isLocal() && !path.repeats() && (bytes < SMALL_CALL_BYTES || Context.isOnEventLoopThread())) {
       return CallMemory.UNCOUNTED;
     }
     CallMemory taken = clientsMemory.take(object, WaitingBytes.Load.of(arguments, bytes));

@@ -249,11 +249,6 @@ public final class ClusterDirectory implements Directory {
     return peers.isGuest() || members.areAllPlain() && peers.haveMet() && otherHosts().isEmpty();
   }
 
-  /** See {@link Peers#isGuest}. On any thread. */
-  public boolean isGuest() {
-    return peers.isGuest();
-  }
-
   /** What this node waits for before it is ready, and what to do. Call it on the core's thread. */
   public String awaited() {
     Optional<String> progress = progress();

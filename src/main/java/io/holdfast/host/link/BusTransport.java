@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
@@ -47,14 +48,24 @@ public final class BusTransport implements Transport {
    */
   public static ContextInternal readingContext(VertxInternal vertx) {
     ContextInternal any = vertx.createEventLoopContext();
-    EventBus bus = ((Vertx) vertx).eventBus(); // Vert.x 5.0 lacks the method of VertxInternal
+    return fieldOfBus(vertx, "context") instanceof ContextInternal reading
+        ? any.toBuilder().withEventLoop(reading.nettyEventLoop()).build() : any;
+  }
+
+  /** Whether a clustered event bus surely has no TLS. */
+  public static boolean isPlainText(Vertx vertx) {
+    return fieldOfBus(vertx, "options") instanceof EventBusOptions options && !options.isSsl();
+  }
+
+  /** Null if this version of Vert.x has no such field. */
+  private static Object fieldOfBus(Vertx vertx, String name) {
     try {
-      Field field = bus.getClass().getDeclaredField("context");
+      Field field = vertx.eventBus().getClass().getDeclaredField(name);
       field.setAccessible(true);
-      return any.toBuilder().withEventLoop(((ContextInternal) field.get(bus)).nettyEventLoop()).build();
+      return field.get(vertx.eventBus());
     } catch (ReflectiveOperationException | RuntimeException e) {
-      log.debug("the event loop of the event bus was not found, so calls between nodes are slower", e);
-      return any;
+      log.debug("the field '{}' of the event bus was not found, so calls between nodes are slower", name, e);
+      return null;
     }
   }
 

@@ -159,7 +159,7 @@ final class LinkMessage {
     if (PassedRights.matterFor(call.arguments())) {
       field(out, "may").value(made.rights().toValue());
     }
-    CallFields.write(out.raw(CALL_FIELD), call, nowMs);
+    CallFields.write(out.raw(CALL_FIELD), call, nowMs, null);
     out.raw('}');
   }
 

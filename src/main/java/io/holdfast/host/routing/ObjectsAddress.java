@@ -10,8 +10,6 @@ import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.object.BusCall;
-import io.holdfast.object.Clock;
-import io.holdfast.object.ObjectVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -46,19 +44,16 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ObjectsAddress {
-  static final String OBJECTS = "holdfast.objects";
+  public static final String OBJECTS = "holdfast.objects";
   static final String SESSIONS = "holdfast.sessions";
-  private static final String OBJECT_HEADER = "object";
   private static final long DEFAULT_LEASE_MS = 10_000;
 
   private final Vertx vertx;
-  private final Router router;
+  private final LocalMessages messages;
   private final Connections sessions;
-  private final Clock clock;
   private final BusDeparture departure;
   private final String ownSessions;
   private final boolean ownsObjects;
-  private final Predicate<String> listensHere; // whether an object has a consumer at its own address
   private final Handler<DeliveryContext<Object>> shortcut = this::takeHere;
   private final List<MessageConsumer<?>> consumers = new CopyOnWriteArrayList<>();
   // Sessions of this address have no connection: each renewal attaches and detaches, which restarts the lease.
@@ -75,36 +70,24 @@ public final class ObjectsAddress {
   };
 
   public ObjectsAddress(Vertx vertx, Router router, Connections sessions, Scheduler clock, String nodeId,
-      boolean ownsObjects,
-      Predicate<String> listensHere) {
-    this.listensHere = listensHere;
+      boolean ownsObjects, Predicate<String> listensHere) {
     this.vertx = vertx;
-    this.router = router;
+    messages = new LocalMessages(clock::nowMs, listensHere, router::call);
     this.sessions = sessions;
-    this.clock = clock;
     departure = new BusDeparture(vertx, clock);
     this.ownSessions = SESSIONS + "." + nodeId;
     this.ownsObjects = ownsObjects;
   }
 
   public Future<Void> open() {
-    takeMessagesOfThisNode(true);
+    vertx.eventBus().addOutboundInterceptor(shortcut);
     listen(ownSessions, this::receiveSession);
     return ownsObjects ? openToOtherNodes() : registered();
   }
 
-  /** Only one host of a node may do that, or a published call would run twice. */
-  public void takeMessagesOfThisNode(boolean isOn) {
-    if (isOn) {
-      vertx.eventBus().addOutboundInterceptor(shortcut);
-    } else {
-      vertx.eventBus().removeOutboundInterceptor(shortcut);
-    }
-  }
-
   /** Takes the messages of nodes without Holdfast, as each host that owns objects does. */
   public Future<Void> openToOtherNodes() {
-    listen(OBJECTS, this::receiveCall);
+    listen(OBJECTS, messages::receiveCall);
     listen(SESSIONS, this::receiveSession);
     return registered();
   }
@@ -127,47 +110,18 @@ public final class ObjectsAddress {
   }
 
   public Future<Void> close() {
-    takeMessagesOfThisNode(false);
+    vertx.eventBus().removeOutboundInterceptor(shortcut);
     return Future.join(consumers.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
   }
 
-  /** Messages sent here stay here: the router knows the way, and hears when a host dies; the event bus does not. */
+  /** Messages sent here stay here. */
   private void takeHere(DeliveryContext<Object> delivery) {
-    Message<Object> message = delivery.message();
-    switch (message.address()) { // also of a published one, which would else run once for each host, or never
-      case OBJECTS -> receiveCall(message, delivery.body()); // not message.body(): it has none before it is sent
-      case SESSIONS -> receiveSession(message, delivery.body());
-      default -> {
-        String object = routed(message.address());
-        if (object == null) {
-          delivery.next();
-          return;
-        }
-        BusCall.receiveAtItsAddress(message, delivery.body(), object, clock.nowMs(), router::call);
-      }
+    if (delivery.message().address().equals(SESSIONS)) {
+      receiveSession(delivery.message(), delivery.body());
+      LocalMessages.taken(delivery);
+    } else {
+      messages.take(delivery);
     }
-    if (message.replyAddress() == null) {
-      WriteFuture.complete(delivery);
-    }
-    if (!delivery.send() && message.address().startsWith(ObjectVerticle.ADDRESS_PREFIX)) {
-      message.headers().set(ObjectVerticle.ROUTED, "true");
-      delivery.next(); // other consumers may listen there
-    }
-  }
-
-  /**
-   * The name in the address of an object that has no consumer here; else null. No such address is registered in the
-   * cluster: there may be millions, and an actor has one before it exists.
-   */
-  private String routed(String address) {
-    String name = address.startsWith(ObjectVerticle.ADDRESS_PREFIX)
-        ? address.substring(ObjectVerticle.ADDRESS_PREFIX.length()) : "";
-    return name.isEmpty() || listensHere.test(name) ? null : name;
-  }
-
-  private void receiveCall(Message<?> message, Object sent) {
-    String object = message.headers().get(OBJECT_HEADER);
-    BusCall.receive(message, sent, object == null ? "" : object, clock.nowMs(), router::call);
   }
 
   private void receiveSession(Message<?> message, Object sent) {

@@ -24,7 +24,7 @@ final class VoterConnection {
   static final int LONGEST_BYTES = 64 << 20;
   /** A TLS record. Each counts as progress, so a long frame may take its time. */
   private static final int PIECE_BYTES = 16 << 10;
-  private static final byte TLS_HANDSHAKE = 0x16;
+  static final byte TLS_HANDSHAKE = 0x16;
   static final long BUSY_EVERY_MS = 100;
 
   /** What a frame is. Its position here is its byte on the wire: add new ones at the end. */
@@ -66,20 +66,20 @@ final class VoterConnection {
     channel.socket().connect(address, timeoutMs);
   }
 
-  /** Of a connection that was accepted: waits for its first byte. Returns false if that does not begin TLS. */
-  boolean beginsWithTls() throws IOException {
+  /** Of a connection that was accepted: waits for its first byte. */
+  int readFirstByte() throws IOException {
     int first = channel.socket().getInputStream().read();
     if (first < 0) {
       throw new EOFException();
     }
-    return first == TLS_HANDSHAKE;
+    return first;
   }
 
   SocketChannel channel() {
     return channel;
   }
 
-  /** @param asClient if not, {@link #beginsWithTls} has read the first byte */
+  /** @param asClient if not, {@link #readFirstByte} has read the first byte */
   void shakeHands(SSLContext tls, boolean asClient) throws IOException {
     channel.socket().setTcpNoDelay(true);
     channel.socket().setKeepAlive(true);

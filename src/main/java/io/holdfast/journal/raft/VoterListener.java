@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
  * Answers the requests of other voters. Each connection has a thread, and one request at a time. All partitions of a
- * host share the listener of partition 0, and so do the links between nodes.
+ * host share the listener of partition 0, and so do the links between nodes, and nodes without a host.
  */
 final class VoterListener {
   /** Each other voter needs three at most. Beyond this, a new connection displaces a stranger, or the most silent. */
@@ -67,6 +67,7 @@ final class VoterListener {
   private final Thread acceptor = JournalThreads.named("voter-accept").newThread(this::accept);
   private final Set<VoterConnection> connections = ConcurrentHashMap.newKeySet();
   private volatile LinkTaker links = SocketChannel::close;
+  private volatile LinkTaker callers = SocketChannel::close;
 
   /**
    * @param address with port 0 for any free one
@@ -95,6 +96,10 @@ final class VoterListener {
 
   void passLinksTo(LinkTaker taker) {
     links = taker;
+  }
+
+  void passCallersTo(LinkTaker taker) {
+    callers = taker;
   }
 
   void add(String voter, Addressee addressee) {
@@ -126,8 +131,9 @@ final class VoterListener {
     FrameKind last = null;
     Addressee addressee = first;
     try {
-      if (!connection.beginsWithTls()) {
-        links.accept(connection.channel());
+      int firstByte = connection.readFirstByte();
+      if (firstByte != VoterConnection.TLS_HANDSHAKE) {
+        (firstByte == 0 ? callers : links).accept(connection.channel());
         connections.remove(connection);
         return;
       }

@@ -310,6 +310,10 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     listener.passLinksTo(taker);
   }
 
+  public void passCallersTo(LinkTaker taker) {
+    listener.passCallersTo(taker);
+  }
+
   /** The voter has come, perhaps at another port. Returns at once. */
   public void connectAhead(String voter) {
     JournalThreads.named("voter-connect").newThread(other(voter).requests()::connectAhead).start();

@@ -9,12 +9,17 @@ import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.WritableByteChannel;
+import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class SocketLoanTest {
-  private interface Socket extends WritableByteChannel {
+  private interface Socket extends ByteChannel {
+    @Override
+    default int read(ByteBuffer into) {
+      throw new AssertionError("these loans do not include reading");
+    }
+
     @Override
     default boolean isOpen() {
       return true;
@@ -30,7 +35,7 @@ class SocketLoanTest {
 
   private void lend(Socket socket) {
     Welcome welcome = Welcome.of(DictValue.of("session", "s", "secret", "", "spare_calls", 0));
-    loan = new SocketLoan(socket, 1_000, welcome, 7, () -> wakeUps++);
+    loan = new SocketLoan(socket, 1_000, welcome, 7, null, () -> wakeUps++);
   }
 
   private static Call call(String session, String argument) {
@@ -43,7 +48,7 @@ class SocketLoanTest {
     Call first = call("s", "first");
     assertThat(loan.send(first, 5)).isTrue();
     assertThat(loan.send(call("s", "second"), 6)).isFalse();
-    assertThat(loan.end()).isEqualTo(new SocketLoan.LentCall(first, 5));
+    assertThat(loan.end()).extracting(lent -> lent.call, lent -> lent.sentMs).containsExactly(first, 5L);
     assertThat(loan.isDone()).isTrue();
     assertThat(wakeUps).isZero();
   }
@@ -69,8 +74,8 @@ class SocketLoanTest {
     lend(bytes -> {
       assertThat(loan.end()).isNotNull();
       assertThat(loan.isDone()).isFalse();
-      assertThat(loan.awaitCaller()).isTrue();
-      assertThat(loan.awaitCaller()).isTrue();
+      assertThat(loan.takeBack()).isFalse();
+      assertThat(loan.takeBack()).isFalse();
       assertThat(wakeUps).isZero();
       return bytes.remaining();
     });
@@ -86,8 +91,8 @@ class SocketLoanTest {
     assertThat(wakeUps).isOne();
     assertThat(loan.end()).isNotNull();
     assertThat(loan.isDone()).isFalse();
-    assertThat(loan.awaitCaller()).isFalse();
-    assertThat(loan.rest().toString(StandardCharsets.UTF_8)).isEqualTo("or\":1}}");
+    assertThat(loan.takeBack()).isTrue();
+    assertThat(loan.unwritten().toString(StandardCharsets.UTF_8)).isEqualTo("or\":1}}");
   }
 
   @Test
@@ -97,7 +102,8 @@ class SocketLoanTest {
     });
     assertThat(loan.send(call("s", "x"), 5)).isTrue();
     assertThat(wakeUps).isOne();
-    assertThat(loan.rest()).isNull();
+    loan.end();
+    assertThat(loan.unwritten()).isNull();
   }
 
   @Test
@@ -107,7 +113,8 @@ class SocketLoanTest {
     });
     assertThatThrownBy(() -> loan.send(call("s", "x"), 5)).isInstanceOf(StackOverflowError.class);
     assertThat(wakeUps).isOne();
-    assertThat(loan.awaitCaller()).isFalse();
-    assertThat(loan.rest()).isNull();
+    loan.end();
+    assertThat(loan.takeBack()).isTrue();
+    assertThat(loan.unwritten()).isNull();
   }
 }

@@ -1,0 +1,118 @@
+package io.holdfast.bridge;
+
+import io.holdfast.host.Host;
+import io.holdfast.host.cluster.Role;
+import io.holdfast.host.link.BusTransport;
+import io.holdfast.host.network.BusChannels;
+import io.holdfast.host.network.CallerOffer;
+import io.holdfast.journal.ClusterJournal;
+import io.holdfast.system.RandomBytes;
+import io.holdfast.system.StopSteps;
+import io.holdfast.wire.AuthProof;
+import io.netty.channel.ChannelException;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.nio.NioIoHandle;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The bridge for the nodes of a clustered Vert.x that have no host. It has no port of its own: connections come from
+ * the port of the log, or as {@link BusChannels}. Its key is drawn at each start, and published in a {@link
+ * CallerOffer}.
+ */
+@ApiStatus.Internal
+public final class CallerBridge {
+  private static final long LEASE_MS = 10_000;
+  /** How soon callers hear that this host leads. */
+  private static final long LOOK_EVERY_MS = 100;
+
+  private final Host host;
+  private final ClusterJournal journal; // null if the host has no log
+  private final String address;
+  private final ContextInternal context;
+  private final EventBus bus;
+  private final String id = UUID.randomUUID().toString();
+  private final String key = AuthProof.base64(RandomBytes.of(AuthProof.CHALLENGE_BYTES));
+  private final BusChannels channels;
+  private final boolean usesPort;
+  private volatile Bridge bridge;
+  private MessageConsumer<Object> questions;
+  private long timer;
+  private CallerOffer published;
+  private long publishedMs;
+
+  private CallerBridge(Host host, ClusterJournal journal, String address) {
+    this.host = host;
+    this.journal = journal;
+    this.address = address;
+    context = BusTransport.readingContext((VertxInternal) host.vertx());
+    bus = host.vertx().eventBus();
+    channels = new BusChannels(context, id);
+    // The port has no TLS for callers, and gives channels that a native transport cannot take.
+    usesPort = journal != null && BusTransport.isPlainText(host.vertx())
+        && context.nettyEventLoop() instanceof IoEventLoop loop && loop.isCompatible(NioIoHandle.class);
+  }
+
+  /**
+   * @param journal null if the host has no log
+   * @param address the name or IP address of the host in its cluster
+   */
+  public static Future<CallerBridge> start(Host host, ClusterJournal journal, String address, int connections) {
+    CallerBridge callers = new CallerBridge(host, journal, address);
+    BridgeOptions options = new BridgeOptions(callers.key.getBytes(StandardCharsets.US_ASCII))
+        .setConnections(connections);
+    return Bridge.startForCallers(host, options)
+        .compose(bridge -> Future.<Void>future(open -> callers.context.runOnContext(there ->
+            callers.open(bridge).onComplete(open)))).map(callers);
+  }
+
+  private Future<Void> open(Bridge started) {
+    bridge = started;
+    if (usesPort) {
+      journal.passCallersTo(connection -> {
+        try {
+          bridge.acceptFromLog(new NioSocketChannel(connection));
+        } catch (ChannelException closed) {
+          throw new IOException(closed);
+        }
+      });
+    }
+    return channels.listen(bridge::acceptHere).compose(listening -> {
+      questions = bus.consumer(CallerOffer.ASK, asked -> publishedMs = Long.MIN_VALUE);
+      timer = context.setPeriodic(LOOK_EVERY_MS, tick -> publishIfDue());
+      publishIfDue();
+      return questions.completion();
+    });
+  }
+
+  private void publishIfDue() {
+    CallerOffer offer = new CallerOffer(id, journal == null ? "" : journal.cluster(), key, address,
+        usesPort ? journal.port() : 0, host.sessions().allowedLeaseMs(LEASE_MS),
+        host.role().filter(Role.Leader.class::isInstance).isPresent());
+    long nowMs = host.clock().nowMs();
+    if (!offer.equals(published) || nowMs - CallerOffer.EVERY_MS >= publishedMs) {
+      published = offer;
+      publishedMs = nowMs;
+      bus.publish(CallerOffer.OFFERS, offer.write());
+    }
+  }
+
+  /** As {@link Bridge#setConnections}. */
+  public void setConnections(int most) {
+    bridge.setConnections(most);
+  }
+
+  /** As {@link Bridge#stop}. */
+  public Future<Void> stop() {
+    return new StopSteps().run(() -> host.vertx().cancelTimer(timer)).await(questions::unregister)
+        .await(bridge::stop).await(channels::close).done();
+  }
+}
