@@ -20,13 +20,15 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The bridge for the nodes of a clustered Vert.x that have no host. It has no port of its own: connections come from
- * the port of the log, or as {@link BusChannels}. Its key is drawn at each start, and published in a {@link
- * CallerOffer}.
+ * the port of the log, or as {@link BusChannels}. Its key is drawn at each start, and a {@link CallerOffer} leads
+ * to it.
  */
 @ApiStatus.Internal
 public final class CallerBridge {
@@ -44,7 +46,7 @@ public final class CallerBridge {
   private final BusChannels channels;
   private final boolean usesPort;
   private volatile Bridge bridge;
-  private MessageConsumer<Object> questions;
+  private final List<MessageConsumer<Object>> consumers = new CopyOnWriteArrayList<>();
   private long timer;
   private CallerOffer published;
   private long publishedMs;
@@ -53,7 +55,7 @@ public final class CallerBridge {
     this.host = host;
     this.journal = journal;
     this.address = address;
-    context = BusTransport.readingContext((VertxInternal) host.vertx());
+    context = BusTransport.lastingContext((VertxInternal) host.vertx());
     bus = host.vertx().eventBus();
     channels = new BusChannels(context, id);
     // The port has no TLS for callers, and gives channels that a native transport cannot take.
@@ -85,20 +87,23 @@ public final class CallerBridge {
         }
       });
     }
-    return channels.listen(bridge::acceptHere).compose(listening -> {
-      questions = bus.consumer(CallerOffer.ASK, asked -> publishedMs = Long.MIN_VALUE);
-      timer = context.setPeriodic(LOOK_EVERY_MS, tick -> publishIfDue());
-      publishIfDue();
-      return questions.completion();
-    });
+    consumers.add(bus.consumer(CallerOffer.keyAddress(id), asked -> asked.reply(key)));
+    consumers.add(bus.consumer(CallerOffer.ASK, asked -> published = null));
+    return channels.listen(bridge::acceptHere)
+        .compose(listening -> Future.all(consumers.stream().map(MessageConsumer::completion).toList())).map(all -> {
+          timer = context.setPeriodic(LOOK_EVERY_MS, tick -> publishIfDue());
+          publishIfDue();
+          return null;
+        });
   }
 
   private void publishIfDue() {
-    CallerOffer offer = new CallerOffer(id, journal == null ? "" : journal.cluster(), key, address,
+    CallerOffer offer = new CallerOffer(id, journal == null ? "" : journal.cluster(), address,
         usesPort ? journal.port() : 0, host.sessions().allowedLeaseMs(LEASE_MS),
         host.role().filter(Role.Leader.class::isInstance).isPresent());
     long nowMs = host.clock().nowMs();
-    if (!offer.equals(published) || nowMs - CallerOffer.EVERY_MS >= publishedMs) {
+    boolean isDue = published == null || nowMs - CallerOffer.EVERY_MS >= publishedMs;
+    if (isDue ? host.reachesLeader() : !offer.equals(published)) {
       published = offer;
       publishedMs = nowMs;
       bus.publish(CallerOffer.OFFERS, offer.write());
@@ -112,7 +117,7 @@ public final class CallerBridge {
 
   /** As {@link Bridge#stop}. */
   public Future<Void> stop() {
-    return new StopSteps().run(() -> host.vertx().cancelTimer(timer)).await(questions::unregister)
+    return new StopSteps().run(() -> host.vertx().cancelTimer(timer)).awaitAll(consumers, MessageConsumer::unregister)
         .await(bridge::stop).await(channels::close).done();
   }
 }

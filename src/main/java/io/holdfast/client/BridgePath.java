@@ -14,6 +14,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
+import io.holdfast.host.VertxHost;
 import io.holdfast.model.Call;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -70,8 +71,9 @@ public final class BridgePath implements CallPath {
 
   private final ContextInternal context;
   private final CloseFuture owner;
-  private final Closeable closeHook = done -> close().onComplete(done);
+  private final Closeable closeHook = done -> closeWithOwner().onComplete(done);
   private final BridgeDialer dialer;
+  private final VertxHost slot; // null unless the hosts are of this Vert.x cluster
   private final Promise<BridgePath> connected;
   private volatile String session;
   private volatile boolean inDoubt; // whether the session still lives
@@ -108,6 +110,7 @@ public final class BridgePath implements CallPath {
     this.dialer = dialer;
     this.connected = connected;
     address = dialer.first();
+    slot = dialer.isOfOwnCluster() ? VertxHost.of(context.owner()) : null;
     calls = new PendingCalls(context, this);
   }
 
@@ -551,6 +554,10 @@ public final class BridgePath implements CallPath {
     Promise<Void> done = Promise.promise();
     context.runOnContext(start -> close(done));
     return done.future();
+  }
+
+  private Future<Void> closeWithOwner() {
+    return isLocal() ? slot.serverStopped().transform(over -> close()) : close();
   }
 
   private void close(Promise<Void> done) {

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>a host that starts on this node;
- * <li>voters, of which it becomes a client, as any other of a bridge;
- * <li>a cluster without a log. Only its members keep sessions, so this node joins it with a {@link ClientHost}.
+ * <li>a cluster without a log. Only its members keep sessions, so this node joins it with a {@link ClientHost};
+ * <li>voters, of which it becomes a client, as any other of a bridge.
  * </ul>
  */
 final class ClusterCaller implements Closeable {
   private static final Logger log = LoggerFactory.getLogger(SharedObjects.class);
-  private static final long LOOK_EVERY_MS = 50;
-  private static final int LOOKS_TO_ASK_MANAGER = 5;
+  private static final long LOOK_EVERY_MS = 100;
+  private static final long AFTER_FAILURE_MS = 500;
   private static final long SAY_AFTER_MS = 3_000;
 
   private final Vertx vertx;
@@ -40,9 +40,8 @@ final class ClusterCaller implements Closeable {
   private final Promise<CallPath> found = Promise.promise();
   /** Completes once the search has taken a while, because the program may be about to start the first host itself. */
   private final Promise<Void> searched = Promise.promise();
-  private int looks;
-  private boolean isAsking;
   private boolean hasVoters;
+  private boolean usesHost;
   private String trouble = "";
 
   private ClusterCaller(Vertx vertx) {
@@ -76,6 +75,7 @@ final class ClusterCaller implements Closeable {
     });
     if (ofVertx.add(search)) {
       search.context.runOnContext(start -> search.look());
+      search.context.setTimer(SAY_AFTER_MS, late -> search.sayIfItWaits());
     } else {
       search.close(Promise.promise());
     }
@@ -93,40 +93,41 @@ final class ClusterCaller implements Closeable {
       return;
     } else if (slot.isInUse() || !slot.isOnPlainCluster()) {
       useHost();
-    } else if (!Voters.of(vertx).offers().isEmpty()) {
-      BridgePath.connectToVoters(vertx, -1).onSuccess(this::take).onFailure(why -> {
-        trouble = " The last attempt failed: " + why.getMessage() + ".";
-        lookAgain();
-      });
-    } else {
-      askManager();
-      lookAgain();
+      return;
     }
+    Voters voters = Voters.of(vertx);
+    // Once this node has called voters, its clients do not depend on the cluster manager, which may stall.
+    (voters.areChosen() ? context.succeededFuture(false) : findsNoLog().otherwise(false)).onSuccess(hasNoLog -> {
+      if (hasNoLog || slot.isInUse()) {
+        useHost();
+      } else if (voters.all().isEmpty()) {
+        context.setTimer(LOOK_EVERY_MS, later -> look());
+      } else {
+        voters.choose();
+        BridgePath.connectToVoters(vertx, -1).onComplete(this::take, why -> {
+          trouble = " The last attempt failed: " + why.getMessage() + ".";
+          context.setTimer(AFTER_FAILURE_MS, later -> look());
+        });
+      }
+    });
   }
 
-  private void lookAgain() {
-    if (++looks * LOOK_EVERY_MS == SAY_AFTER_MS) {
+  /** The order of the questions matters: a host with the secret registers the second address before the first. */
+  private Future<Boolean> findsNoLog() {
+    return isRegistered(ObjectsAddress.OBJECTS).compose(hasHosts -> isRegistered(CallerOffer.ANY_HOST)
+        .compose(withSecret -> {
+          hasVoters = withSecret;
+          return hasHosts && withSecret ? isRegistered(ObjectsAddress.WITHOUT_LOG) : Future.succeededFuture(hasHosts);
+        }));
+  }
+
+  private void sayIfItWaits() {
+    if (!usesHost && !found.future().isComplete()) {
       log.warn("this client has no host yet, so its calls wait. {}{}", hasVoters || !trouble.isEmpty()
           ? "It has found voters, and waits for their leader. Start a quorum of them, with this version of Holdfast."
-          : "Deploy HostVerticle.voter on any node, or a HostVerticle with the setting inMemory.", trouble);
+          : "It waits for a host that leads the cluster. Deploy HostVerticle.voter on any node, or a HostVerticle with "
+          + "the setting inMemory.", trouble);
       searched.tryComplete();
-    }
-    context.setTimer(LOOK_EVERY_MS, later -> look());
-  }
-
-  /** In this order, because a host with the secret registers its addresses in the other. */
-  private void askManager() {
-    if (!isAsking && looks % LOOKS_TO_ASK_MANAGER == 0) {
-      isAsking = true;
-      isRegistered(ObjectsAddress.OBJECTS).compose(hasHosts -> isRegistered(CallerOffer.ANY_HOST).map(voters -> {
-        hasVoters = voters;
-        return hasHosts && !voters;
-      })).onComplete(isWithoutLog -> {
-        isAsking = false;
-        if (isWithoutLog.succeeded() && isWithoutLog.result()) {
-          slot.await(); // which the next look finds
-        }
-      });
     }
   }
 
@@ -137,6 +138,7 @@ final class ClusterCaller implements Closeable {
   }
 
   private void useHost() {
+    usesHost = true;
     ClientHost awaited = slot.await();
     awaited.serving().<CallPath>map(LocalPath::new).onComplete(this::take, found::tryFail);
     awaited.searched().onComplete(over -> context.runOnContext(afterServing -> searched.tryComplete()));

@@ -154,11 +154,12 @@ public final class SharedObjects implements ProxiesWithOptions {
   /**
    * Connects to the objects of this JVM or, when the Vert.x instance is clustered, of its cluster.
    *
-   * <p>Uses the {@link Host} of the Vert.x instance. If there is none, this starts one: in a cluster, one that calls
-   * the objects of other hosts but owns none; otherwise a private one, whose objects only this JVM can use. To use the
-   * objects of another JVM without a cluster, call {@link #connect(Vertx, String, String)}.
+   * <p>Uses the {@link Host} of the Vert.x instance. If there is none, and no cluster, this starts a private one, whose
+   * objects only this JVM can use. To use the objects of another JVM without a cluster, call {@link #connect(Vertx,
+   * String, String)}.
    *
-   * <p>Beside voters on a clustered Vert.x, this node needs no settings: its calls travel over the event bus.
+   * <p>Beside voters on a clustered Vert.x, this node needs no host and no settings: it finds them on the event bus,
+   * and connects to their leader. In a cluster without voters, it starts a host that owns no objects.
    *
    * <p>In a cluster, this node or another may start its host later. Calls wait for the first host, and their deadlines
    * begin when it has started. The log says so after three seconds.
@@ -227,8 +228,8 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   /**
    * As {@link #connect(Vertx, BridgeAddress)}, but the client runs on the event loop of the calling verticle. That
-   * verticle's calls then change no thread, which makes single calls much faster. While it blocks its loop, the client
-   * makes no call for any thread, and may lose its session.
+   * verticle's calls then never change the thread, also with TLS or a native transport. While it blocks its loop, the
+   * client makes no call for any thread, and may lose its session.
    */
   public static Future<SharedObjects> connectOnThisLoop(Vertx vertx, BridgeAddress address) {
     return unlessRefused(() -> CallFutures.map(BridgePath.connect(vertx, address, 0, true), path -> over(vertx, path)));

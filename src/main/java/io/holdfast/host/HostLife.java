@@ -99,6 +99,8 @@ final class HostLife {
           refuseUnchosenMemory(options);
           return parts.extension.open();
         })
+        .compose(open -> options.hasChosenJournal() && directory instanceof ClusterDirectory cluster
+            && cluster.hasNoLog() ? parts.address.showWithoutLog() : Future.succeededFuture())
         // The program may yet start a host in place of one that its clients have started.
         .compose(open -> VertxHost.of(vertx).ofClients().isEmpty() ? parts.recipeObjects.open()
             : Future.succeededFuture()).map(host);

@@ -34,6 +34,7 @@ public final class VertxHost implements Shareable {
   private Future<?> lastStop = Future.succeededFuture();
   private Served served; // null without sharers
   private int servers;
+  private volatile Future<?> serverStopped = Future.succeededFuture();
 
   /** The server that deployments of {@code HostVerticle} share. */
   public record Served(Object config, Future<Void> started, Supplier<Future<?>> stop) {
@@ -196,6 +197,15 @@ public final class VertxHost implements Shareable {
     }
     sharers.add(verticle);
     return served.started.recover(failure -> release(verticle).transform(stopped -> Future.failedFuture(failure)));
+  }
+
+  /** Completes when the latest server has stopped. While Vert.x closes, verticles make their last calls until then. */
+  public Future<?> serverStopped() {
+    return serverStopped;
+  }
+
+  public void setServerStopped(Future<?> stopped) {
+    serverStopped = stopped;
   }
 
   /** Stops the server with the last verticle. */

@@ -83,6 +83,7 @@ public final class Server {
     if (!vertx.closeFuture().add(closeHook)) {
       stop();
     }
+    VertxHost.of(vertx).setServerStopped(stopped.future());
     Future<?> turn = VertxHost.of(vertx).takeTurn(started.future().recover(failed -> stopped.future()));
     // Steps keep their results in map(). A later listener can overtake onSuccess() if another thread completes.
     List<Supplier<Future<?>>> steps = List.of(

@@ -1,7 +1,6 @@
 package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
@@ -92,9 +92,13 @@ class ConnectFirstTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SHARED_VERTICLE")
   void aHostStartsWhileAVerticleConnects(Start how) throws IOException {
     SharedObjects.connect(there);
-    Future<?> caller = here.deployVerticle(context -> SharedObjects.connect(here)
-        .compose(objects -> objects.counter("hits").add(1)));
-    until("both clients to wait", () -> Host.of(here).isPresent() && Host.of(there).isPresent());
+    Promise<Void> waits = Promise.promise();
+    Future<?> caller = here.deployVerticle(context -> {
+      Future<SharedObjects> connecting = SharedObjects.connect(here);
+      waits.complete();
+      return connecting.compose(objects -> objects.counter("hits").add(1));
+    });
+    await(waits.future(), "the client to wait");
     await(start(how, here), "the host");
     await(caller, "the call");
     Host host = Host.of(here).orElseThrow();

@@ -1,17 +1,17 @@
 package io.holdfast.client.bridge;
 
 import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.bridge.Voters.Voter;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.network.CallerOffer;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetClientOptions;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -28,22 +28,22 @@ public final class VoterDialer extends BridgeDialer {
   private static final class Route {
     private final BridgeAddress address;
     private final boolean isPort;
-    private CallerOffer offer;
+    private final Voter voter;
     private long avoidedUntilMs = Long.MIN_VALUE;
 
-    Route(CallerOffer offer, boolean isPort, long leaseMs) {
-      this.offer = offer;
+    Route(Voter voter, boolean isPort, long leaseMs) {
+      CallerOffer offer = voter.offer;
+      this.voter = voter;
       this.isPort = isPort;
       address = BridgeAddress.of(isPort ? offer.host() : "the host at " + offer.host() + " on the event bus",
-          isPort ? offer.port() : 0, offer.key().getBytes(StandardCharsets.UTF_8))
-          .withLeaseMs(leaseMs < 0 ? offer.leaseMs() : leaseMs);
+          isPort ? offer.port() : 0, voter.key).withLeaseMs(leaseMs < 0 ? offer.leaseMs() : leaseMs);
     }
   }
 
   private final ContextInternal context;
   private final Voters voters;
   private final long leaseMs;
-  private List<CallerOffer> offers = List.of();
+  private List<Voter> known = List.of();
   private List<Route> routes = List.of();
   private Route working; // that of the latest session; null before the first
   private boolean prefersPort = true;
@@ -57,26 +57,18 @@ public final class VoterDialer extends BridgeDialer {
   }
 
   private List<Route> routes() {
-    List<CallerOffer> now = voters.offers();
-    if (now != offers) {
-      offers = now;
-      List<Route> all = new ArrayList<>();
-      for (CallerOffer offer : now) {
-        if (offer.port() > 0) {
-          all.add(routeOf(offer, true));
-        }
-        all.add(routeOf(offer, false));
-      }
-      routes = all;
+    List<Voter> now = voters.all();
+    if (now != known) {
+      known = now;
+      routes = now.stream().flatMap(voter -> voter.offer.port() == 0 ? Stream.of(routeOf(voter, false))
+          : Stream.of(routeOf(voter, true), routeOf(voter, false))).toList();
     }
     return routes;
   }
 
-  private Route routeOf(CallerOffer offer, boolean isPort) {
-    Route route = routes.stream().filter(old -> old.offer.id().equals(offer.id()) && old.isPort == isPort).findAny()
-        .orElseGet(() -> new Route(offer, isPort, leaseMs));
-    route.offer = offer;
-    return route;
+  private Route routeOf(Voter voter, boolean isPort) {
+    return routes.stream().filter(old -> old.voter == voter && old.isPort == isPort).findAny()
+        .orElseGet(() -> new Route(voter, isPort, leaseMs));
   }
 
   private Optional<Route> find(BridgeAddress address) {
@@ -91,7 +83,7 @@ public final class VoterDialer extends BridgeDialer {
   public BridgeAddress first() {
     long nowMs = nowMs();
     return routes().stream().min(Comparator.<Route>comparingLong(route -> Math.max(nowMs, route.avoidedUntilMs))
-        .thenComparing(route -> route.isPort != prefersPort).thenComparing(route -> !route.offer.leads()))
+        .thenComparing(route -> route.isPort != prefersPort).thenComparing(route -> !route.voter.offer.leads()))
         .orElseThrow().address;
   }
 
@@ -126,9 +118,9 @@ public final class VoterDialer extends BridgeDialer {
 
   @Override
   public Optional<BridgeAddress> better(BridgeAddress present) {
-    boolean isAtLeader = find(present).filter(route -> route.offer.leads()).isPresent();
+    boolean isAtLeader = find(present).filter(route -> route.voter.offer.leads()).isPresent();
     long nowMs = nowMs();
-    return routes.stream().filter(route -> route.offer.leads() && route.avoidedUntilMs <= nowMs
+    return routes.stream().filter(route -> route.voter.offer.leads() && route.avoidedUntilMs <= nowMs
         && (route.isPort ? !isAtLeader || !prefersPort : !isAtLeader && !prefersPort)).findFirst()
         .map(route -> route.address);
   }
@@ -136,7 +128,7 @@ public final class VoterDialer extends BridgeDialer {
   @Override
   public Future<HostSocket> connect(BridgeAddress to) {
     return find(to).map(route -> route.isPort ? super.connect(to) : context.<HostSocket>succeededFuture(
-        new HostSocket.OverBus(voters.channels.connect(route.offer.id(), context.nettyEventLoop()), context)))
+        new HostSocket.OverBus(voters.channels.connect(route.voter.offer.id(), context.nettyEventLoop()), context)))
         .orElseGet(() -> context.failedFuture("it no longer answers on the event bus"));
   }
 

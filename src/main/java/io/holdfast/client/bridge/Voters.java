@@ -5,12 +5,15 @@ import io.holdfast.host.network.BusChannels;
 import io.holdfast.host.network.CallerOffer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -25,19 +28,24 @@ public final class Voters implements Shareable {
   private static final long TOO_OLD_MS = 5 * CallerOffer.EVERY_MS;
   private static final int MOST_HOSTS = 1_000;
 
-  private record Heard(CallerOffer offer, long atMs) {
+  /** A host that has made an offer. Only its {@code offer} changes once it is listed. */
+  public static final class Voter {
+    volatile CallerOffer offer;
+    byte[] key; // null until it has answered
+    private long heardMs;
   }
 
   final BusChannels channels;
   private final Vertx vertx;
-  private final Map<String, Heard> heard = new LinkedHashMap<>(); // this and the next two: on the context
+  private final Map<String, Voter> heard = new LinkedHashMap<>(); // this and the next two: on the context
   private String cluster = "";
   private boolean hasWarned;
-  private volatile List<CallerOffer> offers = List.of();
+  private volatile boolean areChosen;
+  private volatile List<Voter> listed = List.of();
 
   private Voters(Vertx vertx) {
     this.vertx = vertx;
-    ContextInternal context = BusTransport.readingContext((VertxInternal) vertx);
+    ContextInternal context = BusTransport.lastingContext((VertxInternal) vertx);
     channels = new BusChannels(context, UUID.randomUUID().toString());
     context.runOnContext(start -> channels.listen(null).compose(open -> listen()).onSuccess(open -> ask())
         .onFailure(e -> log.warn("this node cannot find voters, because the event bus has not registered its address "
@@ -65,20 +73,46 @@ public final class Voters implements Shareable {
     if (!offer.cluster().isEmpty() && !offer.cluster().equals(cluster)) {
       if (!hasWarned) {
         hasWarned = true;
-        log.warn("this node has found the voters of a second cluster, or its voters have started again with empty "
-            + "directories. It stays with the first cluster; restart this node to change");
+        log.warn("this node ignores the cluster of the voter at {}: it is a second one, or its voters have started "
+            + "again with empty directories. To use it instead of the first, restart this node", offer.host());
       }
       return;
     }
-    heard.values().removeIf(old -> nowMs - old.atMs >= TOO_OLD_MS);
-    if (heard.size() < MOST_HOSTS || heard.containsKey(offer.id())) {
-      heard.put(offer.id(), new Heard(offer, nowMs));
+    if (!heard.containsKey(offer.id()) && heard.size() < MOST_HOSTS) {
+      heard.put(offer.id(), new Voter());
+      askForKey(offer.id());
     }
-    offers = heard.values().stream().map(Heard::offer).toList();
+    Optional.ofNullable(heard.get(offer.id())).ifPresent(voter -> {
+      voter.offer = offer;
+      voter.heardMs = nowMs;
+    });
+    if (heard.values().removeIf(old -> nowMs - old.heardMs >= TOO_OLD_MS)) {
+      list();
+    }
   }
 
-  /** Never empty again once there is one. */
-  public List<CallerOffer> offers() {
-    return offers;
+  private void askForKey(String id) {
+    vertx.eventBus().<String>request(CallerOffer.keyAddress(id), null, new DeliveryOptions().setSendTimeout(TOO_OLD_MS))
+        .map(answer -> heard.get(id).key = answer.body().getBytes(StandardCharsets.UTF_8))
+        .onComplete(key -> list(), lost -> heard.remove(id)); // its next offer asks again
+  }
+
+  private void list() {
+    List<Voter> withKeys = heard.values().stream().filter(voter -> voter.key != null).toList();
+    listed = withKeys.isEmpty() ? listed : withKeys;
+  }
+
+  /** Whether a client of this node has tried these hosts, so that later ones need not look for others. */
+  public boolean areChosen() {
+    return areChosen;
+  }
+
+  public void choose() {
+    areChosen = true;
+  }
+
+  /** Never empty again once there is one. It is the same list until a host comes or goes. */
+  public List<Voter> all() {
+    return listed;
   }
 }

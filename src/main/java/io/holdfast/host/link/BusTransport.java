@@ -8,6 +8,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.lang.reflect.Field;
@@ -50,6 +51,11 @@ public final class BusTransport implements Transport {
     ContextInternal any = vertx.createEventLoopContext();
     return fieldOfBus(vertx, "context") instanceof ContextInternal reading
         ? any.toBuilder().withEventLoop(reading.nettyEventLoop()).build() : any;
+  }
+
+  /** The same, but Vert.x does not end its consumers and timers when it begins to close. */
+  public static ContextInternal lastingContext(VertxInternal vertx) {
+    return readingContext(vertx).toBuilder().withCloseFuture(new CloseFuture()).build();
   }
 
   /** Whether a clustered event bus surely has no TLS. */

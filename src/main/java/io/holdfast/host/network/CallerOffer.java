@@ -7,16 +7,16 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How nodes of a clustered Vert.x that have no host can connect to a host with the cluster's secret. The host publishes
- * it at {@value #OFFERS}: every second, when it changes, and after any message to {@value #ASK}.
+ * it at {@value #OFFERS} while it reaches a leader: every second, when it changes, and after a message to {@value
+ * #ASK}.
  *
  * @param id differs for each start of the host; its {@link BusChannels} have this id
  * @param cluster the id of its log; empty if it has none
- * @param key for the handshake of the bridge. Whoever can read the event bus may call every object anyway
  * @param port that of its log; 0 if the frames must take the event bus
  * @param leads whether it leads partition 0
  */
 @ApiStatus.Internal
-public record CallerOffer(String id, String cluster, String key, String host, int port, long leaseMs, boolean leads) {
+public record CallerOffer(String id, String cluster, String host, int port, long leaseMs, boolean leads) {
   /** Bridges refuse these addresses, as all that begin with {@code holdfast.} and are not those of objects. */
   public static final String ASK = "holdfast.callers";
   public static final String OFFERS = ASK + ".offers";
@@ -29,25 +29,26 @@ public record CallerOffer(String id, String cluster, String key, String host, in
   public static Optional<CallerOffer> read(Object message) {
     try {
       JsonObject json = (JsonObject) message;
-      return Optional.of(new CallerOffer(text(json, "id"), json.getString("cluster", ""), text(json, "key"),
-          text(json, "host"), Math.clamp(json.getInteger("port"), 0, 0xffff), json.getLong("lease"),
-          json.getBoolean("leads")));
+      return Optional.of(new CallerOffer(text(json, "id"), json.getString("cluster", ""), text(json, "host"),
+          Math.clamp(json.getInteger("port"), 0, 0xffff), json.getLong("lease"), json.getBoolean("leads")));
     } catch (RuntimeException malformed) {
       return Optional.empty();
     }
   }
 
   private static String text(JsonObject json, String field) {
-    return Objects.requireNonNull(json.getString(field).isBlank() ? null : json.getString(field), field);
+    return Objects.requireNonNull(json.getString(field), field);
   }
 
   public JsonObject write() {
-    return JsonObject.of("id", id, "cluster", cluster, "key", key, "host", host, "port", port, "lease", leaseMs,
-        "leads", leads);
+    return JsonObject.of("id", id, "cluster", cluster, "host", host, "port", port, "lease", leaseMs, "leads", leads);
   }
 
-  @Override
-  public String toString() {
-    return "the offer of " + host;
+  /**
+   * Where the host with that id answers with the key for its handshake. Whoever can send on the event bus may call
+   * every object anyway. One who can only listen, as through a SockJS bridge, may not, so the key is not published.
+   */
+  public static String keyAddress(String id) {
+    return ASK + ".key." + id;
   }
 }

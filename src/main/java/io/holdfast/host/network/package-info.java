@@ -13,8 +13,11 @@
  * <p>A {@code HostVerticle} on an application's own Vert.x has only links, and starts no Hazelcast. If that Vert.x is
  * clustered, voters publish the addresses of their links on its event bus ({@code BusDiscovery}).
  *
- * <p>Nodes of that Vert.x cluster without the secret are <em>guests</em> ({@code GuestNetwork}), such as those that
- * only connect a client. Each has a {@code Link} to each host with the secret, whose connections consist of event-bus
+ * <p>A node of that Vert.x cluster that has no host is a client of a bridge. It finds one by a {@code CallerOffer}, and
+ * connects to the port of the log, or with a {@code BusChannel}.
+ *
+ * <p>A node that has a host but not the secret is a <em>guest</em> ({@code GuestNetwork}), such as one that shares an
+ * object in its memory. It has a {@code Link} to each host with the secret, whose connections consist of event-bus
  * messages ({@code BusLinks}, {@code BusConnection}). So the core treats a guest as any node without a log, but takes
  * only the messages of {@code GuestRights} from it, and never believes that it is a voter or leads.
  */

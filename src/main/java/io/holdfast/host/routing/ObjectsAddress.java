@@ -45,6 +45,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ObjectsAddress {
   public static final String OBJECTS = "holdfast.objects";
+  /** Nothing is sent here. A node without a host sees by this address that there is a cluster without a log. */
+  public static final String WITHOUT_LOG = "holdfast.callers.without-log";
   static final String SESSIONS = "holdfast.sessions";
   private static final long DEFAULT_LEASE_MS = 10_000;
 
@@ -89,6 +91,12 @@ public final class ObjectsAddress {
   public Future<Void> openToOtherNodes() {
     listen(OBJECTS, messages::receiveCall);
     listen(SESSIONS, this::receiveSession);
+    return registered();
+  }
+
+  /** See {@link #WITHOUT_LOG}. */
+  public Future<Void> showWithoutLog() {
+    listen(WITHOUT_LOG, (message, body) -> { });
     return registered();
   }
 
