@@ -93,7 +93,8 @@ final class AdmittedClient {
     if (isRelayed) {
       caller = fields.session.isEmpty() ? Caller.anonymous()
           : new Caller(fields.session, fields.holder, fields.callId, fields.floor, fields.open);
-    } else if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null || !fields.holder.isEmpty()) {
+    } else if (fields.callId != Call.NOT_REPEATED || fields.floor != 0 || fields.open != null
+        || !fields.holder.isEmpty()) {
       caller = new Caller(session.id(), fields.holder, fields.callId, fields.floor, fields.open);
       session.advanceFloor(caller.firstOpen());
       unread.confirmedBelow(caller.firstOpen());

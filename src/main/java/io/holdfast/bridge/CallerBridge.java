@@ -5,7 +5,6 @@ import io.holdfast.host.cluster.Role;
 import io.holdfast.host.link.BusTransport;
 import io.holdfast.host.network.BusChannels;
 import io.holdfast.host.network.CallerOffer;
-import io.holdfast.journal.ClusterJournal;
 import io.holdfast.system.RandomBytes;
 import io.holdfast.system.StopSteps;
 import io.holdfast.wire.AuthProof;
@@ -18,11 +17,13 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -36,8 +37,17 @@ public final class CallerBridge {
   /** How soon callers hear that this host leads. */
   private static final long LOOK_EVERY_MS = 100;
 
+  /**
+   * The log of a host.
+   *
+   * @param cluster gives the id of its cluster
+   * @param passCallersTo has its port give up the connections of callers, of which it has read the first byte
+   */
+  public record LogPort(int port, Supplier<String> cluster, Consumer<Consumer<SocketChannel>> passCallersTo) {
+  }
+
   private final Host host;
-  private final ClusterJournal journal; // null if the host has no log
+  private final LogPort log; // null if the host has no log
   private final String address;
   private final ContextInternal context;
   private final EventBus bus;
@@ -51,24 +61,24 @@ public final class CallerBridge {
   private CallerOffer published;
   private long publishedMs;
 
-  private CallerBridge(Host host, ClusterJournal journal, String address) {
+  private CallerBridge(Host host, LogPort log, String address) {
     this.host = host;
-    this.journal = journal;
+    this.log = log;
     this.address = address;
     context = BusTransport.lastingContext((VertxInternal) host.vertx());
     bus = host.vertx().eventBus();
     channels = new BusChannels(context, id);
     // The port has no TLS for callers, and gives channels that a native transport cannot take.
-    usesPort = journal != null && BusTransport.isPlainText(host.vertx())
+    usesPort = log != null && BusTransport.isPlainText(host.vertx())
         && context.nettyEventLoop() instanceof IoEventLoop loop && loop.isCompatible(NioIoHandle.class);
   }
 
   /**
-   * @param journal null if the host has no log
+   * @param log null if the host has no log
    * @param address the name or IP address of the host in its cluster
    */
-  public static Future<CallerBridge> start(Host host, ClusterJournal journal, String address, int connections) {
-    CallerBridge callers = new CallerBridge(host, journal, address);
+  public static Future<CallerBridge> start(Host host, LogPort log, String address, int connections) {
+    CallerBridge callers = new CallerBridge(host, log, address);
     BridgeOptions options = new BridgeOptions(callers.key.getBytes(StandardCharsets.US_ASCII))
         .setConnections(connections);
     return Bridge.startForCallers(host, options)
@@ -79,13 +89,7 @@ public final class CallerBridge {
   private Future<Void> open(Bridge started) {
     bridge = started;
     if (usesPort) {
-      journal.passCallersTo(connection -> {
-        try {
-          bridge.acceptFromLog(new NioSocketChannel(connection));
-        } catch (ChannelException closed) {
-          throw new IOException(closed);
-        }
-      });
+      log.passCallersTo.accept(this::accept);
     }
     consumers.add(bus.consumer(CallerOffer.keyAddress(id), asked -> asked.reply(key)));
     consumers.add(bus.consumer(CallerOffer.ASK, asked -> published = null));
@@ -97,9 +101,17 @@ public final class CallerBridge {
         });
   }
 
+  private void accept(SocketChannel connection) {
+    try {
+      bridge.acceptFromLog(new NioSocketChannel(connection));
+    } catch (ChannelException closed) {
+      // the log has closed it, because it stops
+    }
+  }
+
   private void publishIfDue() {
-    CallerOffer offer = new CallerOffer(id, journal == null ? "" : journal.cluster(), address,
-        usesPort ? journal.port() : 0, host.sessions().allowedLeaseMs(LEASE_MS),
+    CallerOffer offer = new CallerOffer(id, log == null ? "" : log.cluster.get(), address,
+        usesPort ? log.port : 0, host.sessions().allowedLeaseMs(LEASE_MS),
         host.role().filter(Role.Leader.class::isInstance).isPresent());
     long nowMs = host.clock().nowMs();
     boolean isDue = published == null || nowMs - CallerOffer.EVERY_MS >= publishedMs;

@@ -293,7 +293,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   /**
    * Null unless all that was written so far has left. End the loan before this one first.
    *
-   * @param isCurrent as in {@link SocketLoan.Reading}; null if the socket may bring more than the answer of the next call
+   * @param isCurrent as in {@link SocketLoan.Reading}; null if more may come than the answer of the next call
    */
   SocketLoan lend(long number, BooleanSupplier isCurrent) {
     return closed || flushWaits || unsentBytes() > 0 ? null : lending.lend(out.limit(), welcome, number, isCurrent);

@@ -2,11 +2,11 @@ package io.holdfast.client;
 
 import io.holdfast.client.bridge.BridgeDialer;
 import io.holdfast.client.bridge.CallFrames;
+import io.holdfast.client.bridge.KnownVoters;
 import io.holdfast.client.bridge.Lookout;
 import io.holdfast.client.bridge.Receipts;
 import io.holdfast.client.bridge.Retries;
 import io.holdfast.client.bridge.VoterDialer;
-import io.holdfast.client.bridge.Voters;
 import io.holdfast.client.bridge.Welcome;
 import io.holdfast.client.call.SessionLife;
 import io.holdfast.error.HoldfastException;
@@ -140,7 +140,7 @@ public final class BridgePath implements CallPath {
    * @param leaseMs negative for the usual one
    */
   static Future<BridgePath> connectToVoters(Vertx vertx, long leaseMs) {
-    return connect(vertx, own -> new VoterDialer(own, Voters.of(vertx), leaseMs), 0, false);
+    return connect(vertx, own -> new VoterDialer(own, KnownVoters.of(vertx), leaseMs), 0, false);
   }
 
   private static Future<BridgePath> connect(Vertx vertx, Function<ContextInternal, BridgeDialer> dialer, long waitMs,

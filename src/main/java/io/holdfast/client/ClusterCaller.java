@@ -1,8 +1,9 @@
 package io.holdfast.client;
 
-import io.holdfast.client.bridge.Voters;
+import io.holdfast.client.bridge.KnownVoters;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.ClientHost;
+import io.holdfast.host.Host;
 import io.holdfast.host.VertxHost;
 import io.holdfast.host.network.CallerOffer;
 import io.holdfast.host.routing.ObjectsAddress;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 final class ClusterCaller implements Closeable {
-  private static final Logger log = LoggerFactory.getLogger(SharedObjects.class);
+  private static final Logger log = LoggerFactory.getLogger(Host.class);
   private static final long LOOK_EVERY_MS = 100;
   private static final long AFTER_FAILURE_MS = 500;
   private static final long SAY_AFTER_MS = 3_000;
@@ -95,7 +96,7 @@ final class ClusterCaller implements Closeable {
       useHost();
       return;
     }
-    Voters voters = Voters.of(vertx);
+    KnownVoters voters = KnownVoters.of(vertx);
     // Once this node has called voters, its clients do not depend on the cluster manager, which may stall.
     (voters.areChosen() ? context.succeededFuture(false) : findsNoLog().otherwise(false)).onSuccess(hasNoLog -> {
       if (hasNoLog || slot.isInUse()) {

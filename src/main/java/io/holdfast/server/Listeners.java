@@ -83,9 +83,13 @@ final class Listeners {
 
   /** For the nodes without a host on the application's own clustered Vert.x. */
   private Future<?> openForCallers() {
-    return cluster.isEmpty() || settings.embedding().isEmpty() || !host.vertx().isClustered() ? Future.succeededFuture()
-        : CallerBridge.start(host, journal instanceof ClusterJournal log ? log : null,
-            cluster.get().options().getHost(), settings.count(Setting.CONNECTIONS)).map(opened -> callers = opened);
+    if (cluster.isEmpty() || settings.embedding().isEmpty() || !host.vertx().isClustered()) {
+      return Future.succeededFuture();
+    }
+    CallerBridge.LogPort port = journal instanceof ClusterJournal log
+        ? new CallerBridge.LogPort(log.port(), log::cluster, taker -> log.passCallersTo(taker::accept)) : null;
+    return CallerBridge.start(host, port, cluster.get().options().getHost(), settings.count(Setting.CONNECTIONS))
+        .map(opened -> callers = opened);
   }
 
   /** Before the host has started, so that it can say how far it is. */

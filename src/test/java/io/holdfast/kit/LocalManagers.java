@@ -5,6 +5,7 @@ import static io.holdfast.kit.Await.await;
 import io.vertx.core.Completable;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
@@ -41,8 +42,12 @@ public final class LocalManagers implements AutoCloseable {
 
   /** The same for a node that tells the others this host of its event bus. */
   public Vertx join(String nodeId, String side, String publicHost) {
-    VertxOptions options = new VertxOptions();
-    options.getEventBusOptions().setHost("127.0.0.1").setClusterPublicHost(publicHost);
+    return join(nodeId, side, new EventBusOptions().setClusterPublicHost(publicHost));
+  }
+
+  /** The same for a node with these options of its event bus. */
+  public Vertx join(String nodeId, String side, EventBusOptions bus) {
+    VertxOptions options = new VertxOptions().setEventBusOptions(bus.setHost("127.0.0.1"));
     Vertx vertx = await(Vertx.builder().with(options).withClusterManager(new Manager(nodeId, side)).buildClustered());
     instances.add(0, vertx);
     return vertx;

@@ -1,7 +1,7 @@
 package io.holdfast.client.bridge;
 
 import io.holdfast.client.BridgeAddress;
-import io.holdfast.client.bridge.Voters.Voter;
+import io.holdfast.client.bridge.KnownVoters.Voter;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.network.CallerOffer;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Connects a node without a host to its {@link Voters}. There are two routes to each: the port of its log, and the
+ * Connects a node without a host to its {@link KnownVoters}. There are two routes to each: the port of its log, and the
  * event bus. The client prefers the port, and the leader, because any other host passes each call on.
  */
 @ApiStatus.Internal
@@ -41,7 +41,7 @@ public final class VoterDialer extends BridgeDialer {
   }
 
   private final ContextInternal context;
-  private final Voters voters;
+  private final KnownVoters voters;
   private final long leaseMs;
   private List<Voter> known = List.of();
   private List<Route> routes = List.of();
@@ -49,7 +49,7 @@ public final class VoterDialer extends BridgeDialer {
   private boolean prefersPort = true;
 
   /** @param leaseMs negative for that of the offers */
-  public VoterDialer(ContextInternal context, Voters voters, long leaseMs) {
+  public VoterDialer(ContextInternal context, KnownVoters voters, long leaseMs) {
     super(context, new NetClientOptions().setConnectTimeout(CONNECT_MS));
     this.context = context;
     this.voters = voters;

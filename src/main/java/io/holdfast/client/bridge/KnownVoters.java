@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** The hosts that have made an offer to this node of a clustered Vert.x. Thread-safe. */
 @ApiStatus.Internal
-public final class Voters implements Shareable {
-  private static final Logger log = LoggerFactory.getLogger(Voters.class);
+public final class KnownVoters implements Shareable {
+  private static final Logger log = LoggerFactory.getLogger(KnownVoters.class);
   private static final String SHARED_MAP = "io.holdfast.voters";
   /** Only the offers of other hosts make one too old, because the ports may work while the event bus does not. */
   private static final long TOO_OLD_MS = 5 * CallerOffer.EVERY_MS;
@@ -43,7 +43,7 @@ public final class Voters implements Shareable {
   private volatile boolean areChosen;
   private volatile List<Voter> listed = List.of();
 
-  private Voters(Vertx vertx) {
+  private KnownVoters(Vertx vertx) {
     this.vertx = vertx;
     ContextInternal context = BusTransport.lastingContext((VertxInternal) vertx);
     channels = new BusChannels(context, UUID.randomUUID().toString());
@@ -53,9 +53,9 @@ public final class Voters implements Shareable {
   }
 
   /** Begins to listen at the first call. */
-  public static Voters of(Vertx vertx) {
-    return vertx.sharedData().<String, Voters>getLocalMap(SHARED_MAP)
-        .computeIfAbsent(SHARED_MAP, first -> new Voters(vertx));
+  public static KnownVoters of(Vertx vertx) {
+    return vertx.sharedData().<String, KnownVoters>getLocalMap(SHARED_MAP)
+        .computeIfAbsent(SHARED_MAP, first -> new KnownVoters(vertx));
   }
 
   private Future<Void> listen() {

@@ -1,0 +1,131 @@
+package io.holdfast.server;
+
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.bridge.Certificates;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.host.Host;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.host.network.CallerOffer;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LocalManagers;
+import io.holdfast.kit.LogLines;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the port of the log gives to nodes without a host, and what their clients can do later. */
+@StartsCluster
+class CallerOfOneVoterTest {
+  @Closing
+  private final LocalManagers cluster = new LocalManagers();
+  @Closing
+  private final LogLines log = new LogLines("io.holdfast").quiet();
+  @TempDir
+  private Path directory;
+
+  @SharedType("account")
+  public interface AccountView {
+    Future<Long> deposit(long cents);
+
+    Future<Long> pay(String to, long cents, boolean fails);
+  }
+
+  public static final class Account {
+    private final transient Function<String, AccountView> accounts;
+    private long balance;
+
+    Account(Function<String, AccountView> accounts) {
+      this.accounts = accounts;
+    }
+
+    public long deposit(long cents) {
+      return balance += cents;
+    }
+
+    public Future<Long> pay(String to, long cents, boolean fails) {
+      balance -= cents;
+      return accounts.apply(to).deposit(cents).map(paid -> {
+        if (fails) {
+          throw new IllegalStateException("declined");
+        }
+        return balance;
+      });
+    }
+  }
+
+  private Future<String> vote(Vertx vertx, String name) {
+    return vertx.deployVerticle(HostVerticle.voter(directory.resolve(name), 1));
+  }
+
+  private static JsonObject offerAt(Vertx vertx) {
+    Promise<JsonObject> offer = Promise.promise();
+    vertx.eventBus().<JsonObject>consumer(CallerOffer.OFFERS, message -> offer.tryComplete(message.body()));
+    return await(offer.future(), "an offer");
+  }
+
+  @Test
+  void thePortAdmitsOnlyTheKeyThatTheVoterGivesOnRequest() throws Exception {
+    Vertx voter = cluster.join("a");
+    await(vote(voter, "a"));
+    JsonObject offer = offerAt(voter);
+    String key = await(voter.eventBus().<String>request(CallerOffer.keyAddress(offer.getString("id")), null)).body();
+    assertThat(offer.encode()).doesNotContain(key);
+
+    String address = offer.getString("host") + ":" + offer.getInteger("port");
+    String ofBridge = Files.readString(directory.resolve("a/authkey"));
+    assertThat(failureOf(SharedObjects.connect(voter, BridgeAddress.of(address, ofBridge)))).isInstanceOf(Denied.class);
+    assertThat(await(await(SharedObjects.connect(voter, BridgeAddress.of(address, key))).counter("c").add(1))).isOne();
+  }
+
+  @Test
+  void noCallLeavesAnEventBusWithTls() {
+    Certificates certificates = new Certificates(directory).own("bus");
+    Function<String, Vertx> join = name -> cluster.join(name, "", new EventBusOptions().setSsl(true)
+        .setKeyCertOptions(new PemKeyCertOptions().setCertPath(certificates.certificate("bus"))
+            .setKeyPath(certificates.key("bus")))
+        .setTrustOptions(new PemTrustOptions().addCertPath(certificates.certificate("bus"))));
+    Vertx voter = join.apply("a");
+    await(vote(voter, "a"));
+    SharedObjects objects = await(SharedObjects.connect(join.apply("b")));
+
+    assertThat(await(objects.counter("hits").add(1))).isOne();
+    assertThat(offerAt(voter).getInteger("port")).isZero();
+    assertThat(Host.of(voter).orElseThrow().sessions().find(objects.session()).client().address()).isEmpty();
+  }
+
+  @Test
+  void aClientThatWasThereBeforeItsNodesVoterJoinsItsTransactions() {
+    Vertx a = cluster.join("a");
+    await(vote(a, "a"));
+    Vertx b = cluster.join("b");
+    SharedObjects early = await(SharedObjects.connect(b));
+    assertThat(Host.of(b)).isEmpty();
+    Function<String, AccountView> accounts = key -> early.actor(AccountView.class, key);
+    await(b.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(accounts))));
+    await(vote(b, "b"));
+    await(early.host().clusterAdd(Host.of(b).orElseThrow().nodeId()));
+    until("the node with the class leads", () -> await(accounts.apply("ann").deposit(0).otherwise(-1L)) == 0);
+
+    assertThat(await(accounts.apply("ann").pay("bob", 3, false))).isEqualTo(-3);
+    assertThat(failureOf(accounts.apply("ann").pay("bob", 4, true))).hasMessageContaining("declined");
+    assertThat(await(accounts.apply("ann").deposit(0))).isEqualTo(-3);
+    assertThat(await(accounts.apply("bob").deposit(0))).isEqualTo(3);
+  }
+}
