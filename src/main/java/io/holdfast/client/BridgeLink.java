@@ -231,15 +231,11 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** Where frames are written to. They are sent at the end of this turn of the event loop. */
   FrameOutput out() {
     path.calls.endLoan();
-    flushSoon();
-    return out;
-  }
-
-  private void flushSoon() {
     if (!flushWaits) {
       flushWaits = true;
       context.nettyEventLoop().execute(this::flush);
     }
+    return out;
   }
 
   /** Tells the host that the program has the result of that call. */

@@ -556,8 +556,10 @@ public final class BridgePath implements CallPath {
     return done.future();
   }
 
+  /** When Vert.x closes, a host of this node lets the application's verticles make their last calls first. */
   private Future<Void> closeWithOwner() {
-    return isLocal() ? slot.serverStopped().transform(over -> close()) : close();
+    return isLocal() && owner == context.owner().closeFuture() ? slot.serverStopped().transform(over -> close())
+        : close();
   }
 
   private void close(Promise<Void> done) {
