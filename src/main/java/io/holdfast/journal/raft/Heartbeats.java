@@ -11,14 +11,16 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Sends heartbeats to one follower on a second connection, while a long request occupies the first. Ratis sends its own
- * only between requests, so over a slow link both sides would take each other for dead. They are ordinary requests
- * without entries, which voters of all versions answer.
+ * Sends heartbeats to one follower on a second connection, while Ratis sends none. It sends its own only between
+ * requests, and with the lock of the log, which the first write of a JVM holds while it loads classes. Both sides would
+ * take each other for dead then. These are ordinary requests without entries, which voters of all versions answer.
  */
 final class Heartbeats {
   /** Ratis's last heartbeat may be half an election timeout old when a request begins. */
   static final long EVERY_MS = 100;
-  private static final long LONG_REQUEST_MS = 50;
+  private static final long LATE_MS = 50;
+  /** A leader whose log stays locked for longer is stuck, and the others should replace it. */
+  private static final long LONGEST_LOCK_MS = 10_000;
 
   private final VoterClient first;
   private final VoterClient second;
@@ -33,6 +35,8 @@ final class Heartbeats {
 
   /** This voter leads, and sends its entries to the follower with that appender. */
   void accompany(LogAppender next) {
+    first.whenBusy(next.getFollower()::updateLastRpcResponseTime);
+    second.whenBusy(next.getFollower()::updateLastRpcResponseTime);
     appender = next;
   }
 
@@ -62,10 +66,14 @@ final class Heartbeats {
     if (now == null || !now.isRunning()) {
       return;
     }
+    long silentMs = now.getFollower().getLastRpcSendTime().elapsedTimeMs();
     if (connectedFor != now) { // a handshake takes too long when the link is full already
       connectedFor = now;
       begin(second::connectAhead);
-    } else if (first.waitingMs() >= LONG_REQUEST_MS) {
+    } else if (first.waitingMs() >= LATE_MS) {
+      begin(() -> send(now));
+    } else if (silentMs >= now.getServer().properties().minRpcTimeoutMs() / 2 + LATE_MS && silentMs < LONGEST_LOCK_MS) {
+      now.triggerHeartbeat(); // else each reply to ours would put off that of Ratis
       begin(() -> send(now));
     }
   }

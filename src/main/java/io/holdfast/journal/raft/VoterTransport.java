@@ -186,9 +186,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   @Override
   public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
     LogAppender appender = LogAppender.newLogAppenderDefault(division, leader, follower);
-    OtherVoter other = other(follower.getId().toString());
-    other.requests().whenBusy(follower::updateLastRpcResponseTime);
-    other.heartbeats().accompany(appender);
+    other(follower.getId().toString()).heartbeats().accompany(appender);
     return appender;
   }
 
@@ -343,12 +341,8 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
         RaftServer.Division own = addressee(entries.getServerRequest());
         candidacy.heard();
         reports.received(entries);
-        long committed = own.getInfo().getLifeCycleState().isRunning() // else it may have no log yet
-            ? own.getRaftLog().getLastCommittedIndex() : -1;
-        return ((RaftServerAsynchronousProtocol) own) // saves a thread
-            .appendEntriesAsync(entries).thenCompose(reply -> guard.allows(reply)
-                ? CompletableFuture.completedFuture(withReport(reply, own, committed))
-                : CompletableFuture.failedFuture(new IOException("the disk does not have the entry yet")));
+        return entries.hasPreviousLog() || entries.getEntriesCount() > 0 ? append(entries, own)
+            : aside("voter-heartbeat", () -> append(entries, own).join()); // a slow write may hold the log's lock
       }
       case VOTE -> {
         RequestVoteRequestProto vote = RequestVoteRequestProto.parseFrom(request.body());
@@ -380,10 +374,15 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
         : request.toBuilder().setLeaderCommit(last).build();
   }
 
-  private static AppendEntriesReplyProto withReport(AppendEntriesReplyProto reply, RaftServer.Division own,
-      long committed) {
-    return FollowerReports.withReport(reply, committed, VoterServer.applied(own),
-        own.getStateMachine() instanceof VoterLog following && following.wantsPermit());
+  private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto entries, RaftServer.Division own)
+      throws IOException {
+    long committed = own.getInfo().getLifeCycleState().isRunning() // else it may have no log yet
+        ? own.getRaftLog().getLastCommittedIndex() : -1;
+    return ((RaftServerAsynchronousProtocol) own).appendEntriesAsync(entries) // saves a thread
+        .thenCompose(reply -> guard.allows(reply)
+            ? CompletableFuture.completedFuture(FollowerReports.withReport(reply, committed, VoterServer.applied(own),
+                own.getStateMachine() instanceof VoterLog following && following.wantsPermit()))
+            : CompletableFuture.failedFuture(new IOException("the disk does not have the entry yet")));
   }
 
   private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part, RaftServer.Division own)

@@ -22,6 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -69,6 +71,7 @@ class RatisBehaviourTest {
     private volatile long hides = Long.MAX_VALUE; // the last entry that its disk seems to have
     private volatile CompletableFuture<Void> deposed = new CompletableFuture<>();
     private volatile String cannotReach = "";
+    private volatile boolean isCold; // its next entry takes three election timeouts, with the locks of Ratis
     private VoterTransport transport;
     private RaftServer server;
 
@@ -93,6 +96,26 @@ class RatisBehaviourTest {
         applied = transaction.getLogEntry().getIndex();
         updateLastAppliedTermIndex(transaction.getLogEntry().getTerm(), applied);
         return CompletableFuture.completedFuture(Message.EMPTY);
+      }
+
+      @Override
+      public TransactionContext preAppendTransaction(TransactionContext own) {
+        loadClasses();
+        return own;
+      }
+
+      @Override
+      public TransactionContext startTransaction(LogEntryProto ofLeader, RaftPeerRole role) {
+        loadClasses();
+        return super.startTransaction(ofLeader, role);
+      }
+
+      private void loadClasses() {
+        if (isCold) {
+          isCold = false;
+          new CompletableFuture<Void>()
+              .completeOnTimeout(null, 3L * VoterSettings.leastElectionMs(), TimeUnit.MILLISECONDS).join();
+        }
       }
 
       @Override
@@ -206,6 +229,32 @@ class RatisBehaviourTest {
     RaftClientReply reply = await("the entry", write(leader, "x".repeat(1_000_000)));
     assertThat(reply.getException()).isNull();
     assertThat(voters).allMatch(voter -> voter.term() == term);
+  }
+
+  @StartsCluster(electionTimeoutMs = 1_000)
+  @Test
+  void aLeaderStaysWhileItsColdFirstWriteHoldsTheLog() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    assertThatLeaderOutlastsFirstWrite(leader, List.of(leader));
+  }
+
+  @StartsCluster(electionTimeoutMs = 1_000)
+  @Test
+  void aLeaderStaysWhileTheColdFirstWritesOfItsFollowersHoldTheirLogs() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter leader = leader();
+    assertThatLeaderOutlastsFirstWrite(leader, others(leader));
+  }
+
+  private void assertThatLeaderOutlastsFirstWrite(Voter leader, List<Voter> cold) throws Exception {
+    long term = leader.term();
+    cold.forEach(voter -> voter.isCold = true);
+    RaftClientReply reply = await("the first entry", write(leader));
+    assertThat(reply.getException()).isNull();
+    until("that entry everywhere", () -> voters.stream().allMatch(voter -> voter.applied >= reply.getLogIndex()));
+    assertThat(voters).allMatch(voter -> voter.term() == term && !voter.isCold);
+    assertThat(leader.deposed).isNotDone();
   }
 
   @Test
