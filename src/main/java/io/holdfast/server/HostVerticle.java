@@ -2,6 +2,7 @@ package io.holdfast.server;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.VertxHost;
+import io.holdfast.server.settings.LogLevels;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.VoterForm.Argument;
 import io.holdfast.system.LibraryVersions;
@@ -36,6 +37,10 @@ import org.jetbrains.annotations.ApiStatus;
  * of them is undeployed, or when Vert.x is closed. In that case it serves until your other verticles have stopped.
  */
 public final class HostVerticle implements Deployable {
+  /** The first line of a host, because it may wait for seconds before it has anything else to say. */
+  @ApiStatus.Internal
+  public static final String STARTING = "starting the host";
+
   private final List<Argument> arguments;
   private final Server prepared; // null unless this is the host of serve
 
@@ -119,6 +124,9 @@ public final class HostVerticle implements Deployable {
     LibraryVersions.onClassPath().requireJackson();
     List<?> config = List.of(EmbeddingProgram.configOf(context), arguments);
     return VertxHost.of(context.owner()).share(context, config, previous -> {
+      if (prepared == null) {
+        LogLevels.logger("Server").info(STARTING);
+      }
       Server own = prepared != null ? prepared : EmbeddingProgram.serverFor(context, arguments);
       return new VertxHost.Served(config, own.start(context, previous), own::stop);
     });

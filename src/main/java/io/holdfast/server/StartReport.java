@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a host says while it starts: what it waits for, and that it is ready. A normal start logs at most three lines,
- * including that of a new leader. Runs on the server's context.
+ * What a host says while it starts: what it waits for, and that it is ready. A normal start logs at most four lines,
+ * including its first and that of a new leader. Runs on the server's context.
  */
 final class StartReport {
   private static final long LOOK_EVERY_MS = 5_000;

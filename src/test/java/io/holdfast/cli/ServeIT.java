@@ -92,6 +92,7 @@ class ServeIT {
           line.contains("Exception"));
       assertThat(ended.code()).isZero();
       assertThat(ended.out()).containsExactly(ready);
+      assertThat(ended.err()).first().isEqualTo("holdfast: starting the host");
       assertThat(String.join("\n", ended.err())).contains("kept in " + data).contains("data/authkey");
     }
   }

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastCommand;
+import io.holdfast.server.HostVerticle;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Signals;
 import io.holdfast.server.settings.Terminal;
@@ -36,9 +37,11 @@ public final class CommandRun implements AutoCloseable {
 
   /** What a command that has ended left behind. */
   public record Ended(int code, List<String> out, List<String> err) {
+    /** A host may have said before that it starts. */
     public String onlyError() {
-      assertThat(err).as("the lines on standard error").hasSize(1);
-      return err.get(0);
+      List<String> lines = err.stream().dropWhile(("holdfast: " + HostVerticle.STARTING)::equals).toList();
+      assertThat(lines).as("the lines on standard error").hasSize(1);
+      return lines.get(0);
     }
 
     /** Standard output, and then standard error. */

@@ -16,11 +16,12 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each voter says that it is ready, and where a new key is. One also says that it leads, and a caller says nothing. */
+/** Each voter says that it starts, where a new key is, and that it is ready. One also leads. A caller says nothing. */
 @StartsCluster(electionTimeoutMs = 2_000)
 class QuietStartTest {
   private static final String READY = "READY ";
@@ -42,7 +43,7 @@ class QuietStartTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void aNewClusterAndARestartedOneLogAtMostThreeLinesForEachVoter(int voters) {
+  void aNewClusterAndARestartedOneLogAtMostFourLinesForEachVoter(int voters) {
     for (String start : List.of("new", "restarted")) {
       List<Vertx> nodes = IntStream.rangeClosed(0, voters).mapToObj(i -> cluster.join(start + i, "")).toList();
       try (LogLines log = new LogLines("io.holdfast").withInfo().quiet()) {
@@ -55,11 +56,23 @@ class QuietStartTest {
 
         assertThat(log.atLeast(Level.WARN)).as(start).isEmpty();
         assertThat(log.messages()).as(start)
-            .allMatch(line -> line.matches("(" + READY + "|" + KEY + "|" + LEADS + ").*"));
+            .allMatch(line -> line.matches("(" + String.join("|", HostVerticle.STARTING, READY, KEY, LEADS) + ").*"));
+        assertThat(count(log, HostVerticle.STARTING)).as(start).isEqualTo(voters);
         assertThat(count(log, LEADS)).as(start).isOne();
         assertThat(count(log, KEY)).as(start).isLessThanOrEqualTo(start.equals("new") ? voters : 0);
       }
       await(Future.join(nodes.stream().map(Vertx::close).toList()));
+    }
+  }
+
+  @Test
+  void aVoterThatWaitsForTheOthersSaysAtOnceThatItStarts() {
+    Vertx alone = cluster.join("alone", "");
+    try (LogLines log = new LogLines("io.holdfast").withInfo().quiet()) {
+      Future<String> deployed = alone.deployVerticle(HostVerticle.voter(directory, 3));
+      until("a line", () -> !log.messages().isEmpty());
+      assertThat(log.messages()).first().isEqualTo(HostVerticle.STARTING);
+      assertThat(deployed.isComplete()).isFalse();
     }
   }
 

@@ -72,6 +72,7 @@ final class ServeProcess implements HostProgram {
   /** Serves until SIGTERM or Ctrl-C, and gives the exit code. */
   Future<Integer> run(Settings settings) {
     HostSetup setup = new HostSetup(settings, this);
+    terminal.say(HostVerticle.STARTING);
     Server server = new Server(this, () -> setup);
     Promise<Void> stopRequested = Promise.promise();
     // The default grace is part of the 10 s within which a host exits.
