@@ -39,7 +39,7 @@ public record SegmentFile(Path path, long first, long last) {
   public static final int HEADER_BYTES = HEADER.length;
   private static final Pattern NAME = Pattern.compile("log(?:_inprogress)?_(\\d+)(?:-(\\d+))?");
   /** The most bytes of an entry, with what Raft adds to it. Ratis is configured to read no larger ones. */
-  static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
+  public static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
   static final int CHECKSUM_BYTES = 4;
   static final int MOST_LENGTH_BYTES = 5;
   private static final int BUFFER_BYTES = 64 << 10;

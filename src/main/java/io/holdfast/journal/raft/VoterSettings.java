@@ -1,8 +1,9 @@
 package io.holdfast.journal.raft;
 
-import io.holdfast.journal.files.RatisSettings;
+import io.holdfast.journal.files.SegmentFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -33,6 +34,9 @@ public final class VoterSettings {
   private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
   /** Both sides have several copies of a part in the heap, and Ratis would send 16 MiB at once. */
   private static final SizeInBytes PART_OF_SNAPSHOT = SizeInBytes.valueOf("256KB");
+  private static final SizeInBytes ENTRY = SizeInBytes.valueOf(SegmentFile.MOST_ENTRY_BYTES);
+  /** A voter must neither close its log nor step down only because its process was paused. */
+  private static final TimeDuration NEVER = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
 
   private VoterSettings() {
   }
@@ -66,7 +70,19 @@ public final class VoterSettings {
   }
 
   static RaftProperties voter(Path directory, long segmentBytes) {
-    RaftProperties settings = RatisSettings.of(directory, segmentBytes);
+    RaftProperties settings = new RaftProperties();
+    RaftServerConfigKeys.setStorageDir(settings, List.of(directory.toFile()));
+    RaftServerConfigKeys.setCloseThreshold(settings, NEVER);
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, NEVER);
+    RaftServerConfigKeys.RetryCache.setExpiryTime(settings, TimeDuration.valueOf(1, TimeUnit.SECONDS));
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(settings, ENTRY);
+    RaftServerConfigKeys.Log.setWriteBufferSize(settings, SizeInBytes.valueOf(ENTRY.getSize() + 64));
+    RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SizeInBytes.valueOf(segmentBytes));
+    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, SizeInBytes.valueOf(segmentBytes));
+    RaftServerConfigKeys.Log.setSegmentCacheNumMax(settings, 2);
+    RaftServerConfigKeys.Log.setLogMetadataEnabled(settings, false);
+    RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(settings, false);
+    RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(settings, false);
     settings.set(RaftConfigKeys.Rpc.TYPE_KEY, VoterTransport.OfVoters.class.getName());
     int leastMs = leastElectionMs();
     int mostMs = leastMs * MOST_ELECTION_MS / LEAST_ELECTION_MS;
