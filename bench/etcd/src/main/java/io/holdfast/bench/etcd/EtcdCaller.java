@@ -39,7 +39,7 @@ public final class EtcdCaller {
     this.leader = leader;
   }
 
-  public static void main(String[] members) throws InterruptedException {
+  public static void main(String[] members) {
     EtcdCaller caller = new EtcdCaller(leaderOf(members));
     System.out.println("READY");
     for (Scanner in = new Scanner(System.in); in.hasNext();) {
@@ -47,8 +47,9 @@ public final class EtcdCaller {
     }
   }
 
-  private static Channel leaderOf(String[] members) throws InterruptedException {
-    for (int attempt = 0; attempt < 300; attempt++) {
+  /** A new member answers only when it has a leader. */
+  private static Channel leaderOf(String[] members) {
+    for (int attempt = 0; attempt < 3 * members.length; attempt++) {
       var channel = Grpc.newChannelBuilder(members[attempt % members.length], InsecureChannelCredentials.create())
           .directExecutor().disableRetry().build();
       byte[] status = ClientCalls.blockingUnaryCall(channel, STATUS, CallOptions.DEFAULT.withWaitForReady()
@@ -57,7 +58,6 @@ public final class EtcdCaller {
         return channel;
       }
       channel.shutdownNow();
-      Thread.sleep(100);
     }
     throw new IllegalStateException("etcd has elected no leader");
   }
