@@ -36,6 +36,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
@@ -245,6 +246,16 @@ class RatisBehaviourTest {
     start(VoterSettings.LEAST_ELECTION_MS);
     Voter leader = leader();
     assertThatLeaderOutlastsFirstWrite(leader, others(leader));
+  }
+
+  @Test
+  void aLeaderWhoseLogStaysLockedIsReplaced() throws Exception {
+    start(VoterSettings.LEAST_ELECTION_MS);
+    Voter stuck = leader();
+    try (var _ = ((RaftLogBase) stuck.division().getRaftLog()).writeLock()) {
+      until("another leader", () -> others(stuck).stream().anyMatch(Voter::leads));
+    }
+    await("the end of its term", stuck.deposed);
   }
 
   private void assertThatLeaderOutlastsFirstWrite(Voter leader, List<Voter> cold) throws Exception {
