@@ -467,7 +467,8 @@ final class BridgeConnection implements Session.Attachment {
           + out.owed() + " bytes");
       socket.close();
     } else if (idleMs > 0 && !reader.isPaused() && nowMs - lastHeardMs >= idleMs) {
-      endBecauseOf(new Timeout("the client sent nothing for " + idleMs + " ms; send a ping more often"));
+      endBecauseOf(new Timeout("the client sent nothing for " + idleMs + " ms; " + (setup.isForCallers()
+          ? "look for a pause or a blocked event loop of its node, or a cut wire" : "send a ping more often")));
       flush();
     }
   }

@@ -34,6 +34,9 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class CallerBridge {
   private static final long LEASE_MS = 10_000;
+  /** Callers ping twice a second. The lease of one that is paused or cut off begins after this time. */
+  private static final long SILENT_MS = 5_000;
+  private static final long LONGEST_DEPARTURE_MS = 2_000;
   /** How soon callers hear that this host leads. */
   private static final long LOOK_EVERY_MS = 100;
 
@@ -80,7 +83,7 @@ public final class CallerBridge {
   public static Future<CallerBridge> start(Host host, LogPort log, String address, int connections) {
     CallerBridge callers = new CallerBridge(host, log, address);
     BridgeOptions options = new BridgeOptions(callers.key.getBytes(StandardCharsets.US_ASCII))
-        .setConnections(connections);
+        .setConnections(connections).setIdleMs(SILENT_MS);
     return Bridge.startForCallers(host, options)
         .compose(bridge -> Future.<Void>future(open -> callers.context.runOnContext(there ->
             callers.open(bridge).onComplete(open)))).map(callers);
@@ -109,10 +112,14 @@ public final class CallerBridge {
     }
   }
 
+  private boolean leads() {
+    return host.role().filter(Role.Leader.class::isInstance).isPresent();
+  }
+
   private void publishIfDue() {
     CallerOffer offer = new CallerOffer(id, log == null ? "" : log.cluster.get(), address,
         usesPort ? log.port : 0, host.sessions().allowedLeaseMs(LEASE_MS),
-        host.role().filter(Role.Leader.class::isInstance).isPresent());
+        leads());
     long nowMs = host.clock().nowMs();
     boolean isDue = published == null || nowMs - CallerOffer.EVERY_MS >= publishedMs;
     if (isDue ? host.reachesLeader() : !offer.equals(published)) {
@@ -127,9 +134,16 @@ public final class CallerBridge {
     bridge.setConnections(most);
   }
 
-  /** As {@link Bridge#stop}. */
+  /** Completes when the callers have left for the new leader, but after a moment at the latest. */
+  private Future<Void> awaitDepartures(long untilMs) {
+    return bridge.connections() == 0 || leads() || host.clock().nowMs() >= untilMs ? Future.succeededFuture()
+        : context.timer(LOOK_EVERY_MS).compose(later -> awaitDepartures(untilMs));
+  }
+
+  /** As {@link Bridge#stop}. Call it after the hand-over. */
   public Future<Void> stop() {
-    return new StopSteps().run(() -> host.vertx().cancelTimer(timer)).awaitAll(consumers, MessageConsumer::unregister)
+    return new StopSteps().await(() -> awaitDepartures(host.clock().nowMs() + LONGEST_DEPARTURE_MS))
+        .run(() -> host.vertx().cancelTimer(timer)).awaitAll(consumers, MessageConsumer::unregister)
         .await(bridge::stop).await(channels::close).done();
   }
 }

@@ -59,6 +59,7 @@ public final class BridgePath implements CallPath {
   private static final Logger log = LoggerFactory.getLogger(SharedObjects.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long GOODBYE_MS = 2_000;
+  private static final long LONGEST_MOVE_MS = 1_000;
 
   // for its link and its calls, which only read them
   final PendingCalls calls;
@@ -87,7 +88,8 @@ public final class BridgePath implements CallPath {
 
   // on the context
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
-  private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection now
+  private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection soon
+  private long moveAtMs; // at the latest
   private final Retries retries = new Retries(RANDOM);
   private SessionLife life;
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
@@ -399,6 +401,20 @@ public final class BridgePath implements CallPath {
 
   private void moveTo(BridgeAddress other) {
     better = other;
+    moveAtMs = nowMs() + LONGEST_MOVE_MS;
+    moveIfDue();
+  }
+
+  /** Whether new calls wait, because the client is about to leave its connection. */
+  boolean isMoving() {
+    return better != null;
+  }
+
+  /** A message of the event bus cannot be repeated, so it gets a moment for its answer. */
+  private void moveIfDue() {
+    if (better == null || link == null || calls.awaitsMessages() && nowMs() < moveAtMs) {
+      return;
+    }
     link.cut(new Unavailable(address + " is cut off from its cluster, or no longer leads it"));
   }
 
@@ -520,7 +536,7 @@ public final class BridgePath implements CallPath {
     } else if (link != null && now - lastHeardMs >= life.silenceMs()) {
       link.abandon(new Unavailable("nothing was heard from " + address + " for " + life.silenceMs() + " ms"));
     }
-    if (lookout != null) {
+    if (lookout != null && better == null) {
       lookout.tick(!pings.isEmpty() && now - Math.max(lastHeardMs, pings.peek()) >= Lookout.SILENT_MS, now);
     }
     long pingEveryMs = lookout == null ? life.pingEveryMs() : Math.min(life.pingEveryMs(), Lookout.PING_EVERY_MS);
@@ -529,6 +545,7 @@ public final class BridgePath implements CallPath {
       pings.add(now);
       CallFrames.ping(link.out());
     }
+    moveIfDue();
     calls.tick(now);
   }
 
@@ -556,10 +573,8 @@ public final class BridgePath implements CallPath {
     return done.future();
   }
 
-  /** When Vert.x closes, a host of this node lets the application's verticles make their last calls first. */
   private Future<Void> closeWithOwner() {
-    return isLocal() && owner == context.owner().closeFuture() ? slot.serverStopped().transform(over -> close())
-        : close();
+    return isLocal() && owner == context.owner().closeFuture() ? slot.afterLastCalls(this::close).mapEmpty() : close();
   }
 
   private void close(Promise<Void> done) {

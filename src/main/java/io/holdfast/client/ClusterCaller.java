@@ -56,6 +56,7 @@ final class ClusterCaller implements Closeable {
     ContextInternal caller = ContextInternal.current();
     Promise<CallPath> connected = caller != null && caller.owner() == vertx ? caller.promise() : Promise.promise();
     ClusterCaller search = begin(vertx);
+    search.context.setTimer(SAY_AFTER_MS, late -> search.sayIfItWaits());
     BusRelay.open(vertx);
     search.searched.future().<CallPath>compose(over -> search.found.future().isComplete() ? search.found.future()
         : Future.succeededFuture(new EarlyPath(search.found))).onComplete(connected);
@@ -76,7 +77,6 @@ final class ClusterCaller implements Closeable {
     });
     if (ofVertx.add(search)) {
       search.context.runOnContext(start -> search.look());
-      search.context.setTimer(SAY_AFTER_MS, late -> search.sayIfItWaits());
     } else {
       search.close(Promise.promise());
     }
@@ -85,7 +85,7 @@ final class ClusterCaller implements Closeable {
 
   @Override
   public void close(Completable<Void> done) {
-    found.tryFail(new Unavailable("this Vert.x instance was closed before its cluster had a host; use another"));
+    found.tryFail(new Unavailable("this Vert.x instance was closed before it had a connection to a host; use another"));
     done.succeed();
   }
 

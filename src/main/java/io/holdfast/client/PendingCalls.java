@@ -94,6 +94,12 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     return holds;
   }
 
+  /** Whether a message of the event bus was sent and is not answered. */
+  boolean awaitsMessages() {
+    endLoan();
+    return pending.values().stream().anyMatch(waiting -> waiting.sent && waiting.call instanceof BusCall);
+  }
+
   void add(Call call) {
     SocketLoan offered = loan; // read before the queue: the loop ends a loan before it takes anything from there
     boolean isNext = arriving.isEmpty(); // else it would overtake earlier calls
@@ -199,7 +205,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
 
   @Override
   public boolean canSend() {
-    return path.link != null && path.link.unsentBytes() <= MOST_UNSENT_BYTES;
+    return path.link != null && !path.isMoving() && path.link.unsentBytes() <= MOST_UNSENT_BYTES;
   }
 
   @Override
@@ -281,7 +287,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   /** Lends the socket if the next call would be sent at once. @param afterAnswer whether one has just been read */
   private void lend(boolean afterAnswer) {
     endLoan();
-    if (path.link != null && path.welcome != null && path.closing == null && places.hasRoom()) {
+    if (path.link != null && path.welcome != null && path.closing == null && !path.isMoving() && places.hasRoom()) {
       loan = path.link.lend(nextNumber++, afterAnswer && pending.isEmpty() ? path.whileCurrent() : null);
     }
   }
@@ -374,8 +380,10 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
     }
   }
 
+  /** The question of a watch does no harm twice. In its old place, it reaches a new leader before the next change. */
   void broken() {
-    failWhere(waiting -> waiting.sent && !waiting.call.caller().repeatable(), waiting -> new Unknown(
+    failWhere(waiting -> waiting.sent && !waiting.call.caller().repeatable()
+        && !waiting.call.operation().equals(Watch.OPERATION), waiting -> new Unknown(
         waiting.call + " was sent before the connection to " + path.address
             + " broke; it may have run, and cannot be repeated because it has no number"));
   }

@@ -49,6 +49,7 @@ import java.util.Optional;
  * called from any thread.
  */
 public final class Watch implements ReadStream<WatchEvent> {
+  static final String OPERATION = "facts";
   private static final int MOST_AT_A_TIME = 1_024;
   /** How long the host waits for a change before it answers without one, so that a dead connection is noticed. */
   private static final long WAIT_MS = 20_000;
@@ -202,7 +203,7 @@ public final class Watch implements ReadStream<WatchEvent> {
     Value most = Value.of(Math.min(demand, MOST_AT_A_TIME));
     Arguments arguments = byKey ? Arguments.positional(Value.of(next), most, Value.of(WAIT_MS), Value.of(true))
         : Arguments.positional(Value.of(next), most, Value.of(WAIT_MS));
-    Call call = calls.newCall(asked, "facts", arguments, promise);
+    Call call = calls.newCall(asked, OPERATION, arguments, promise);
     asking = call;
     promise.future().onComplete(done -> {
       if (asking == call) {

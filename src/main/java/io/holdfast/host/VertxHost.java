@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import io.holdfast.host.link.BusTransport;
 import io.holdfast.object.instance.Recipes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,6 +35,8 @@ public final class VertxHost implements Shareable {
   private Future<?> lastStop = Future.succeededFuture();
   private Served served; // null without sharers
   private int servers;
+  private ApplicationVerticles application; // null until Vert.x closes without a server, as is the next
+  private Future<?> lastCalls;
   private volatile Future<?> serverStopped = Future.succeededFuture();
 
   /** The server that deployments of {@code HostVerticle} share. */
@@ -199,9 +202,15 @@ public final class VertxHost implements Shareable {
     return served.started.recover(failure -> release(verticle).transform(stopped -> Future.failedFuture(failure)));
   }
 
-  /** Completes when the latest server has stopped. While Vert.x closes, verticles make their last calls until then. */
-  public Future<?> serverStopped() {
-    return serverStopped;
+  /** While Vert.x closes, closes a client of other hosts when the verticles have made their last calls. */
+  public synchronized Future<?> afterLastCalls(Supplier<Future<?>> close) {
+    if (!serverStopped.isComplete()) { // which undeploys them
+      return serverStopped.transform(over -> close.get().mapEmpty());
+    } else if (application == null) {
+      application = new ApplicationVerticles(BusTransport.lastingContext((VertxInternal) vertx), each -> false);
+      lastCalls = application.stopBeforeHost();
+    }
+    return lastCalls.eventually(close::get).eventually(application::finish);
   }
 
   public void setServerStopped(Future<?> stopped) {

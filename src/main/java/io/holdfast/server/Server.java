@@ -2,11 +2,13 @@ package io.holdfast.server;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.ApplicationVerticles;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.VertxHost;
 import io.holdfast.host.network.CoreThread;
+import io.holdfast.host.objects.Extension;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.server.settings.ClusterSettings;
 import io.holdfast.server.settings.LogLevels;
@@ -252,7 +254,8 @@ public final class Server {
     if (isStopping.get() || !started.future().succeeded()) {
       return stop();
     }
-    ApplicationVerticles application = new ApplicationVerticles(context);
+    ApplicationVerticles application = new ApplicationVerticles(context,
+        each -> Extension.isInstalled() && each instanceof Actors);
     lastCalls = application::stopBeforeHost;
     return stop().eventually(application::finish);
   }

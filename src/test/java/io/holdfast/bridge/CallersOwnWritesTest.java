@@ -190,6 +190,18 @@ class CallersOwnWritesTest extends BridgeHost {
   }
 
   @Test
+  void theQuestionOfAWatchIsAskedAgainOnTheNextConnection() {
+    await(counter.add());
+    TestCall question = new TestCall(name, "facts", new Caller(path.session(), "", Call.NOT_REPEATED, 0),
+        Call.NO_DEADLINE, 2, 10, 60_000);
+    path.call(question);
+    await(counter.get());
+    network.cut();
+    await(counter.add());
+    assertThat(await(question.answer()).toString()).contains("became");
+  }
+
+  @Test
   void threadsThatCompeteForTheSocketKeepTheirOrderWhileConnectionsBreak() {
     int steps = 400;
     List<CompletableFuture<List<Long>>> threads = IntStream.range(0, 3).mapToObj(thread -> CompletableFuture

@@ -340,6 +340,28 @@ class CallerWithoutHostTest {
   }
 
   @Test
+  void noMessageOnTheEventBusFailsWhenTheLeaderStopsInOrder() {
+    Vertx other = join();
+    SharedObjects its = await(SharedObjects.connect(other));
+    await(its.counter("messages").get());
+    AtomicInteger sent = new AtomicInteger();
+    Runnable add = () -> {
+      assertThat(await(other.eventBus().<JsonObject>request("holdfast.object.messages", JsonObject.of("op", "add")))
+          .body().getInteger("result")).isEqualTo(sent.incrementAndGet());
+      assertThat(await(its.counter("messages").add(1))).isEqualTo(sent.incrementAndGet());
+    };
+    add.run();
+
+    Vertx leader = leadingVoter();
+    Future<Void> stopped = leader.undeploy(DEPLOYMENTS.remove(leader).result());
+    while (!stopped.isComplete()) {
+      add.run();
+    }
+    add.run();
+    await(other.close());
+  }
+
+  @Test
   void aCallerKeepsItsLockWhenOnlyItsWireToTheLeaderIsCut() {
     Vertx other = join();
     Vertx leader = leadingVoter();

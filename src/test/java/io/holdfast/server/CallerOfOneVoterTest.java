@@ -19,6 +19,7 @@ import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
@@ -108,6 +109,26 @@ class CallerOfOneVoterTest {
     assertThat(await(objects.counter("hits").add(1))).isOne();
     assertThat(offerAt(voter).getInteger("port")).isZero();
     assertThat(Host.of(voter).orElseThrow().sessions().find(objects.session()).client().address()).isEmpty();
+  }
+
+  @Test
+  void verticlesStillCallWhileTheirVertxCloses() {
+    Vertx voter = cluster.join("a");
+    await(vote(voter, "a"));
+    Vertx caller = cluster.join("b");
+    SharedObjects objects = await(SharedObjects.connect(caller));
+    await(objects.lock("door").acquire());
+    await(caller.deployVerticle(new VerticleBase() {
+      @Override
+      public Future<?> stop() {
+        return objects.counter("stops").add(1).compose(first -> objects.counter("stops").add(1));
+      }
+    }));
+    await(caller.close());
+
+    SharedObjects atVoter = await(SharedObjects.connect(voter));
+    assertThat(await(atVoter.counter("stops").get())).isEqualTo(2);
+    assertThat(await(atVoter.lock("door").locked())).isFalse();
   }
 
   @Test

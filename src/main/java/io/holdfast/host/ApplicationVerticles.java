@@ -1,11 +1,7 @@
-package io.holdfast.server;
+package io.holdfast.host;
 
-import io.holdfast.actor.Actors;
-import io.holdfast.host.Host;
-import io.holdfast.host.SharedVerticle;
-import io.holdfast.host.objects.Extension;
-import io.holdfast.server.settings.LogLevels;
 import io.holdfast.system.HostPart;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
@@ -13,29 +9,38 @@ import io.vertx.core.internal.deployment.DeploymentManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Undeploys the application's verticles while Vert.x closes and the host still serves, so that they can call objects
- * in their {@code stop()}. Vert.x would undeploy them at the same time as the host's parts and the classes of actors.
+ * Undeploys the application's verticles while Vert.x closes and the host or the clients of this node still serve, so
+ * that they can call objects in their {@code stop()}. Vert.x would undeploy them after its clients, and at the same
+ * time as the host's parts and the classes of actors.
  */
-final class ApplicationVerticles {
-  private static final Logger log = LogLevels.logger("Server");
+@ApiStatus.Internal
+public final class ApplicationVerticles {
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.cli.Server");
   /** A verticle may wait for something that only the stop of the host ends, such as an item of an empty queue. */
   private static final long LONGEST_STOP_S = 15;
 
   private final ContextInternal context;
   private final DeploymentManager manager;
+  private final Predicate<Deployable> isExtension;
   private final List<DeploymentContext> orphans = new ArrayList<>(); // taken from their parents, to outlive them
   private Future<?> undeployed = Future.succeededFuture();
+  private Future<?> finished; // null until it is asked to
 
-  ApplicationVerticles(ContextInternal context) {
+  /** @param isExtension whether a verticle has the classes of an extension */
+  public ApplicationVerticles(ContextInternal context, Predicate<Deployable> isExtension) {
+    this.isExtension = isExtension;
     this.context = context;
     manager = context.owner().deploymentManager();
   }
 
   /** Undeploys all verticles that calls do not need. Never fails, and waits for a limited time. */
-  Future<?> stopBeforeHost() {
+  public Future<?> stopBeforeHost() {
     List<DeploymentContext> callers = manager.deployments().stream().filter(each -> !servesCalls(each)).toList();
     for (DeploymentContext each : manager.deployments()) {
       if (each.isChild() && servesCalls(each) && callers.stream().anyMatch(parent -> parent.removeChild(each))) {
@@ -50,14 +55,17 @@ final class ApplicationVerticles {
   }
 
   /** Ends what {@link #stopBeforeHost} has begun, because Vert.x no longer sees those deployments. */
-  Future<?> finish() {
-    return undeployed.compose(over -> undeploy(orphans.stream()
-        .filter(each -> manager.deployment(each.id()) != null).toList()));
+  public synchronized Future<?> finish() {
+    if (finished == null) {
+      finished = undeployed.compose(over -> undeploy(orphans.stream()
+          .filter(each -> manager.deployment(each.id()) != null).toList()));
+    }
+    return finished;
   }
 
-  private static boolean servesCalls(DeploymentContext candidate) {
+  private boolean servesCalls(DeploymentContext candidate) {
     return candidate.deployment().instances().stream().anyMatch(each -> each instanceof HostPart
-        || each instanceof SharedVerticle || Extension.isInstalled() && each instanceof Actors);
+        || each instanceof SharedVerticle || isExtension.test(each));
   }
 
   private Future<?> undeploy(List<DeploymentContext> deployments) {
