@@ -286,13 +286,10 @@ final class BridgeLink implements FrameDecoder.Sink {
     }
   }
 
-  /**
-   * Null unless all that was written so far has left. End the loan before this one first.
-   *
-   * @param isCurrent as in {@link SocketLoan.Reading}; null if more may come than the answer of the next call
-   */
-  SocketLoan lend(long number, BooleanSupplier isCurrent) {
-    return closed || flushWaits || unsentBytes() > 0 ? null : lending.lend(out.limit(), welcome, number, isCurrent);
+  /** As {@link SocketLending#lend}. Null unless all that was written so far has left. */
+  SocketLoan lend(long number, BooleanSupplier isCurrent, boolean othersWait) {
+    return closed || flushWaits || unsentBytes() > 0 ? null
+        : lending.lend(out.limit(), welcome, number, isCurrent, othersWait);
   }
 
   // ---------------------------------------------------------------- the end

@@ -288,7 +288,7 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
   private void lend(boolean afterAnswer) {
     endLoan();
     if (path.link != null && path.welcome != null && path.closing == null && !path.isMoving() && places.hasRoom()) {
-      loan = path.link.lend(nextNumber++, afterAnswer && pending.isEmpty() ? path.whileCurrent() : null);
+      loan = path.link.lend(nextNumber++, afterAnswer ? path.whileCurrent() : null, !pending.isEmpty());
     }
   }
 

@@ -9,6 +9,7 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
+import io.holdfast.model.Wait;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -172,6 +173,21 @@ class CallersOwnReadsTest extends BridgeHost {
     loopGoesOn.release();
     assertThat(await(answer)).isEqualTo(Integer.toString(before + 1));
     assertThat(await(caller.apply(0))).isEqualTo(Integer.toString(before + 2));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCallerReadsBesideAWaitingCallWhichStillGetsItsAnswer(Kind kind) {
+    String name = "jobs-" + NAMES.incrementAndGet();
+    Future<String> job = objects.queue(name, String.class).get(Wait.forever());
+    Function<Integer, Future<String>> caller = caller(kind);
+    until("a loan includes reading", () -> {
+      IntStream.range(0, 400).forEach(call -> await(caller.apply(0)));
+      Object loan = field(field(path, "calls"), "loan");
+      return loan != null && field(loan, "reading") != null;
+    });
+    await(await(SharedObjects.connect(vertx())).queue(name, String.class).putNowait("bake"));
+    assertThat(await(job)).isEqualTo("bake");
   }
 
   @Test

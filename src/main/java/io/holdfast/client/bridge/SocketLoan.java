@@ -69,6 +69,7 @@ public final class SocketLoan {
   private final AtomicReference<LentCall> used = new AtomicReference<>(); // null while it is free
   private final AtomicLong bytesWritten = new AtomicLong();
   private final AtomicLong bytesRead = new AtomicLong();
+  private final AtomicLong answers = new AtomicLong();
   private LentCall last; // on the loop: the call that was under way at the end
 
   /**
@@ -155,6 +156,7 @@ public final class SocketLoan {
       leave(lent, isForLoop);
     }
     if (!isForLoop && result != null) {
+      answers.incrementAndGet();
       lent.call.succeed(result);
     }
   }
@@ -220,6 +222,11 @@ public final class SocketLoan {
   /** After {@link #takeBack}: what the caller has read, and left to the loop. Null for nothing. */
   public Buffer unread() {
     return last == null || last.unread == null || last.unread.length == 0 ? null : Buffer.buffer(last.unread);
+  }
+
+  /** How many calls their callers have completed. */
+  long answers() {
+    return answers.get();
   }
 
   long bytesWritten() {
