@@ -17,6 +17,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,8 +98,7 @@ final class ClusterCaller implements Closeable {
       return;
     }
     KnownVoters voters = KnownVoters.of(vertx);
-    // Once this node has called voters, its clients do not depend on the cluster manager, which may stall.
-    (voters.areChosen() ? context.succeededFuture(false) : findsNoLog().otherwise(false)).onSuccess(hasNoLog -> {
+    findsNoLog(voters).otherwise(false).onSuccess(hasNoLog -> {
       if (hasNoLog || slot.isInUse()) {
         useHost();
       } else if (voters.all().isEmpty()) {
@@ -111,6 +111,12 @@ final class ClusterCaller implements Closeable {
         });
       }
     });
+  }
+
+  /** Once this node has called voters, its clients do not depend on the cluster manager, which may stall. */
+  private Future<Boolean> findsNoLog(KnownVoters voters) {
+    return !voters.areChosen() ? findsNoLog() : trouble.isEmpty() ? context.succeededFuture(false)
+        : findsNoLog().timeout(AFTER_FAILURE_MS, TimeUnit.MILLISECONDS);
   }
 
   /** The order of the questions matters: a host with the secret registers the second address before the first. */

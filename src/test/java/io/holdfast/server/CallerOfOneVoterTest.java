@@ -10,8 +10,10 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.network.CallerOffer;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LocalManagers;
 import io.holdfast.kit.LogLines;
@@ -109,6 +111,18 @@ class CallerOfOneVoterTest {
     assertThat(await(objects.counter("hits").add(1))).isOne();
     assertThat(offerAt(voter).getInteger("port")).isZero();
     assertThat(Host.of(voter).orElseThrow().sessions().find(objects.session()).client().address()).isEmpty();
+  }
+
+  @Test
+  void aNewClientFindsTheClusterInMemoryThatHasReplacedTheVoter() {
+    Vertx first = cluster.join("a");
+    String voter = await(vote(first, "a"));
+    Vertx caller = cluster.join("b");
+    await(await(SharedObjects.connect(caller)).close());
+    await(first.undeploy(voter));
+
+    await(Host.start(cluster.join("c"), new HostOptions().setJournal(new MemoryJournal())));
+    assertThat(await(await(SharedObjects.connect(caller)).counter("hits").add(1))).isOne();
   }
 
   @Test
