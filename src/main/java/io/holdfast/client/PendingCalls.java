@@ -284,7 +284,11 @@ final class PendingCalls implements WaitingCalls.Outlet<PendingCalls.PendingCall
 
   // ---------------------------------------------------------------- lending the socket
 
-  /** Lends the socket if the next call would be sent at once. @param afterAnswer whether one has just been read */
+  /**
+   * Lends the socket if the next call would be sent at once.
+   *
+   * @param afterAnswer whether an answer has just been read
+   */
   private void lend(boolean afterAnswer) {
     endLoan();
     if (path.link != null && path.welcome != null && path.closing == null && !path.isMoving() && places.hasRoom()) {

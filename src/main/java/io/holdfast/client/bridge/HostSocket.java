@@ -30,7 +30,11 @@ public sealed interface HostSocket {
   /** Closes it at once. */
   void cut();
 
-  /** A socket of Vert.x. @param failed gets the reason before a close */
+  /**
+   * A socket of Vert.x.
+   *
+   * @param failed gets the reason before a close
+   */
   record OverTcp(NetSocket socket, Consumer<Throwable> failed) implements HostSocket {
     @Override
     public void open(Consumer<Buffer> input, Runnable closed) {

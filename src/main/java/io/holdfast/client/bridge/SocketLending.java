@@ -47,7 +47,11 @@ public final class SocketLending {
     return loan != null;
   }
 
-  /** The loop has read an answer. @param isSimple whether it is a short result, and nothing came with it */
+  /**
+   * The loop has read an answer.
+   *
+   * @param isSimple whether it is a short result, and nothing came with it
+   */
   public void heard(boolean isSimple) {
     wasSimple = isSimple;
   }
