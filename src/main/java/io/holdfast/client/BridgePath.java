@@ -539,7 +539,8 @@ public final class BridgePath implements CallPath {
     if (lookout != null && better == null) {
       lookout.tick(!pings.isEmpty() && now - Math.max(lastHeardMs, pings.peek()) >= Lookout.SILENT_MS, now);
     }
-    long pingEveryMs = lookout == null ? life.pingEveryMs() : Math.min(life.pingEveryMs(), Lookout.PING_EVERY_MS);
+    long pingEveryMs = lookout == null && !isLocal() ? life.pingEveryMs() // voters cut a silent node sooner
+        : Math.min(life.pingEveryMs(), Lookout.PING_EVERY_MS);
     if (link != null && now - lastPingMs >= pingEveryMs) {
       lastPingMs = now;
       pings.add(now);

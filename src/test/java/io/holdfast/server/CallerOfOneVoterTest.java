@@ -10,6 +10,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.host.network.CallerOffer;
@@ -27,9 +28,13 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +128,30 @@ class CallerOfOneVoterTest {
 
     await(Host.start(cluster.join("c"), new HostOptions().setJournal(new MemoryJournal())));
     assertThat(await(await(SharedObjects.connect(caller)).counter("hits").add(1))).isOne();
+  }
+
+  /** A worker has such a session. It must not come near the silence after which the voter ends a connection. */
+  @Test
+  void anIdleSessionWithoutALeasePingsSeveralTimesBeforeASilentConnectionIsCut() throws IOException {
+    Vertx voter = cluster.join("a");
+    await(vote(voter, "a"));
+    SharedObjects first = await(SharedObjects.connect(cluster.join("b")));
+    SharedObjects idle = await(first.openAnother(0));
+    await(first.close());
+    HostOperations host = await(SharedObjects.connect(voter)).host();
+    LongSupplier received = () -> await(host.stats()).entrances().stream()
+        .filter(each -> each.entrance().equals("callers")).findAny().orElseThrow().receivedBytes();
+    String session = idle.session();
+    long before = received.getAsLong();
+
+    try (Socket silent = new Socket("127.0.0.1", offerAt(voter).getInteger("port"))) {
+      silent.setSoTimeout(60_000);
+      silent.getOutputStream().write(0);
+      assertThat(new String(silent.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("5000 ms");
+    }
+    assertThat(received.getAsLong() - before).isGreaterThan(4L * "....{'type':'ping'}".length());
+    assertThat(await(idle.counter("hits").add(1))).isOne();
+    assertThat(idle.session()).isEqualTo(session);
   }
 
   @Test
