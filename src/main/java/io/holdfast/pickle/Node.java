@@ -37,11 +37,20 @@ abstract sealed class Node {
   /** A list, a set, or a dict with key, value, key, value … */
   static final class Container extends Node {
     final ContainerKind kind;
-    final ArrayList<Object> parts;
+    List<Object> parts;
 
-    Container(ContainerKind kind, ArrayList<Object> parts) {
+    Container(ContainerKind kind, List<Object> parts) {
       this.kind = kind;
       this.parts = parts;
+    }
+
+    void addAll(Object[] stack, int from, int to) {
+      ArrayList<Object> all = parts instanceof ArrayList<Object> growing ? growing : new ArrayList<>(parts);
+      all.ensureCapacity(all.size() + to - from);
+      for (int i = from; i < to; i++) {
+        all.add(stack[i]);
+      }
+      parts = all;
     }
   }
 

@@ -179,7 +179,8 @@ final class PickleConverter {
     }
     if (node instanceof Container container) {
       return switch (container.kind) {
-        case LIST -> new ListValue(all(node, container.parts, depth));
+        case LIST -> container.parts instanceof NumberParts numbers ? numbers(node, numbers)
+            : new ListValue(all(node, container.parts, depth));
         case DICT -> dict(node, container.parts, depth);
         case SET -> new SetValue(members(node, container.parts, depth), false);
         case FROZENSET -> new SetValue(members(node, container.parts, depth), true);
@@ -193,6 +194,13 @@ final class PickleConverter {
       return sealed("extension", Parts.EXTENSION, Value.of(extension.code));
     }
     return instance((Instance) node, depth);
+  }
+
+  private ListValue numbers(Node owner, NumberParts numbers) {
+    owner.size += numbers.size();
+    owner.height = 1;
+    look(numbers.size());
+    return numbers.toValue();
   }
 
   private List<Value> all(Node owner, List<Object> parts, int depth) {

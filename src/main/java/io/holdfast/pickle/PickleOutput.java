@@ -135,12 +135,9 @@ final class PickleOutput {
   }
 
   void real(double value) {
-    opcode(Opcode.BINFLOAT);
-    ensure(8);
-    long bits = Double.doubleToRawLongBits(value);
-    for (int shift = 56; shift >= 0; shift -= 8) {
-      bytes[size++] = (byte) (bits >> shift);
-    }
+    ensure(1 + Double.BYTES);
+    ByteBuffer.wrap(bytes).put(size, Opcode.BINFLOAT).putDouble(size + 1, value);
+    size += 1 + Double.BYTES;
   }
 
   /** Bytes. */

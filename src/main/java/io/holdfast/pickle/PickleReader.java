@@ -10,8 +10,10 @@ import io.holdfast.pickle.Node.InstanceStep;
 import io.holdfast.pickle.Node.Making;
 import io.holdfast.pickle.Node.Tuple;
 import io.holdfast.value.BytesValue;
+import io.holdfast.value.PackedNumbers;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -105,7 +107,11 @@ final class PickleReader {
             counted(new Tuple(new BytesValue(take(unsigned(8))))), null)));
         case Opcode.READONLY_BUFFER -> requireBuffer(peek());
         case Opcode.FRAME -> requireLeft(unsigned(8));
-        case Opcode.MARK -> mark();
+        case Opcode.MARK -> {
+          if (!appendNumbers()) {
+            mark();
+          }
+        }
         case Opcode.EMPTY_LIST -> push(container(ContainerKind.LIST, new ArrayList<>()));
         case Opcode.EMPTY_DICT -> push(container(ContainerKind.DICT, new ArrayList<>()));
         case Opcode.EMPTY_SET -> push(container(ContainerKind.SET, new ArrayList<>()));
@@ -198,16 +204,58 @@ final class PickleReader {
     requireStacked(count);
     Object target = stackedBelow(count);
     if (target instanceof Container container && container.kind.fills == step) {
-      container.parts.ensureCapacity(container.parts.size() + count);
-      for (int i = top - count; i < top; i++) {
-        container.parts.add(stack[i]);
-      }
+      container.addAll(stack, top - count, top);
     } else if (!(target instanceof Instance instance)) {
       throw new MalformedPickle("cannot " + step.tag + " to an object of this kind");
     } else if (count > 0) {
       instance.steps.add(new Done(step, new ArrayList<>(Arrays.asList(stack).subList(top - count, top))));
     }
     drop(count);
+  }
+
+  /** After a mark: reads a batch of only floats or only integers for the list on the stack, or else reads nothing. */
+  private boolean appendNumbers() {
+    if (top == bottom() || !(stack[top - 1] instanceof Container list) || list.kind != ContainerKind.LIST
+        || end - at < (list.parts.isEmpty() ? 2 * PackedNumbers.FEWEST : 2)) {
+      return false;
+    }
+    boolean isFloat = bytes[bytes[at] == Opcode.FRAME ? Math.min(at + 1 + Long.BYTES, end - 1) : at] == Opcode.BINFLOAT;
+    if (!((list.parts.isEmpty() ? new NumberParts(isFloat) : list.parts) instanceof NumberParts numbers)) {
+      return false;
+    }
+    int from = at;
+    int before = numbers.size();
+    if (readNumbers(numbers) == Opcode.APPENDS && numbers.size() >= PackedNumbers.FEWEST) {
+      list.parts = numbers;
+      return true;
+    }
+    at = from;
+    numbers.truncate(before);
+    return false;
+  }
+
+  /** @return the first opcode that is no number of that kind */
+  private byte readNumbers(NumberParts numbers) {
+    while (true) {
+      byte opcode = bytes[need(1)];
+      if (opcode == Opcode.FRAME) {
+        requireLeft(unsigned(8));
+      } else if (numbers.areFloats && opcode == Opcode.BINFLOAT) {
+        numbers.append(bigEndian8());
+      } else if (numbers.areFloats) {
+        return opcode;
+      } else if (opcode == Opcode.BININT1 || opcode == Opcode.BININT2) {
+        numbers.append(unsigned(opcode == Opcode.BININT1 ? 1 : 2));
+      } else if (opcode == Opcode.BININT) {
+        numbers.append((int) unsigned(4));
+      } else if (opcode == Opcode.LONG1 && at < end && bytes[at] > 0 && bytes[at] <= Long.BYTES) {
+        int length = unsigned1();
+        int unused = Long.SIZE - length * Byte.SIZE;
+        numbers.append(unsigned(length) << unused >> unused);
+      } else {
+        return opcode;
+      }
+    }
   }
 
   private ArrayList<Object> popped(int count) {
@@ -377,10 +425,13 @@ final class PickleReader {
 
   /** What an instruction takes lies above the last mark, as CPython's machine has it. */
   private void requireStacked(int count) {
-    int bottom = markCount == 0 ? 0 : marks[markCount - 1];
-    if (top - bottom < count) {
+    if (top - bottom() < count) {
       throw new MalformedPickle("the instruction before byte " + at + " takes more objects than the stack has");
     }
+  }
+
+  private int bottom() {
+    return markCount == 0 ? 0 : marks[markCount - 1];
   }
 
   private void mark() {
@@ -440,12 +491,7 @@ final class PickleReader {
   }
 
   private long bigEndian8() {
-    int from = need(8);
-    long value = 0;
-    for (int i = 0; i < 8; i++) {
-      value = value << 8 | bytes[from + i] & 0xff;
-    }
-    return value;
+    return ByteBuffer.wrap(bytes).getLong(need(8));
   }
 
   private String line() {

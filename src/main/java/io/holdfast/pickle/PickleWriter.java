@@ -12,6 +12,7 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.PackedNumbers;
 import io.holdfast.value.PythonInstance;
 import io.holdfast.value.PythonLiteral;
 import io.holdfast.value.RecordEntries;
@@ -221,8 +222,12 @@ public final class PickleWriter {
   private void items(Collection<Value> items, byte opcode) {
     if (!items.isEmpty()) {
       out.opcode(Opcode.MARK);
-      for (Value item : items) {
-        value(item);
+      if (items instanceof PackedNumbers numbers) {
+        numbers.forEach(out::real, out::integer);
+      } else {
+        for (Value item : items) {
+          value(item);
+        }
       }
       out.opcode(opcode);
     }

@@ -4,6 +4,8 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
+import java.util.function.DoubleConsumer;
+import java.util.function.LongConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The items of a list that has only floats or only integers, in one array. An item becomes a value when it is read. */
@@ -76,6 +78,15 @@ public final class PackedNumbers extends AbstractList<Value> implements RandomAc
       return numbers;
     }
     return null;
+  }
+
+  /** Gives each number to the consumer of its kind. */
+  public void forEach(DoubleConsumer floats, LongConsumer integers) {
+    if (doubles != null) {
+      Arrays.stream(doubles).forEach(floats);
+    } else {
+      Arrays.stream(longs).forEach(integers);
+    }
   }
 
   @Override
