@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class FrameReader implements FrameDecoder.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
   /** After this time other connections on the same event loop have their turn. */
-  private static final long LONGEST_BURST_NS = 20_000_000;
+  private static final long LONGEST_BURST_MS = 20;
   /** Reads the clock once in this many frames, a power of two, because that costs as much as a small call. */
   private static final int FRAMES_BETWEEN_LOOKS = 4;
 
@@ -26,7 +26,7 @@ final class FrameReader implements FrameDecoder.Sink {
   private final ClientSocket socket;
   private final FrameDecoder decoder;
   private FrameMemory.Claim memory; // for the large frame that is arriving; else null
-  private long burstBeganNs;
+  private long burstBeganMs;
   private long lastRead; // its number among those of the loop
   private int frames;
   private boolean othersGoFirst;
@@ -60,7 +60,7 @@ final class FrameReader implements FrameDecoder.Sink {
   private void decode(Runnable work) {
     BridgeLoop loop = connection.loop();
     decoding = true;
-    burstBeganNs = System.nanoTime();
+    burstBeganMs = setup.host().clock().nowMs();
     boolean outer = loop.begin();
     try {
       work.run();
@@ -132,7 +132,7 @@ final class FrameReader implements FrameDecoder.Sink {
 
   /** Pauses if this client's frames have kept the event loop busy for too long. */
   private void letOthersGoFirst() {
-    if (!othersGoFirst && System.nanoTime() - burstBeganNs >= LONGEST_BURST_NS) {
+    if (!othersGoFirst && setup.host().clock().nowMs() - burstBeganMs >= LONGEST_BURST_MS) {
       othersGoFirst = true;
       connection.loop().runAfterInput(() -> {
         othersGoFirst = false;

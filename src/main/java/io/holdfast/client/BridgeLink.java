@@ -105,7 +105,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     return welcome;
   }
 
-  /** When this client sent what opened or resumed the session, in milliseconds of {@link System#nanoTime}. */
+  /** When this client sent what opened or resumed the session, on the clock of its path. */
   long provedMs() {
     return provedMs;
   }
@@ -202,7 +202,7 @@ final class BridgeLink implements FrameDecoder.Sink {
           + "for this client: upgrade the host to Holdfast " + OldestRelease.NAME + " or later"));
       return;
     }
-    provedMs = System.nanoTime() / 1_000_000;
+    provedMs = path.nowMs();
     DictValue resume = before.map(earlier -> DictValue.of("session", earlier.session(), "proof",
         AuthProof.base64(AuthProof.resume(earlier.secret(), challenge, nonce)))).orElse(null);
     CallFrames.auth(out, PROVE, DictValue.of("op", "prove", "nonce", AuthProof.base64(nonce),

@@ -27,7 +27,6 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -57,7 +56,6 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class BridgePath implements CallPath {
   private static final Logger log = LoggerFactory.getLogger(SharedObjects.class);
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final long GOODBYE_MS = 2_000;
   private static final long LONGEST_MOVE_MS = 1_000;
 
@@ -90,7 +88,7 @@ public final class BridgePath implements CallPath {
   private Lookout lookout; // of that connection; null if the session cannot go on at another host
   private BridgeAddress better; // where the lookout has sent this client; null unless that ends the connection soon
   private long moveAtMs; // at the latest
-  private final Retries retries = new Retries(RANDOM);
+  private final Retries retries;
   private SessionLife life;
   private final ArrayDeque<Long> pings = new ArrayDeque<>(); // when those were sent that are not answered
   private long lastTickMs;
@@ -111,6 +109,7 @@ public final class BridgePath implements CallPath {
     this.owner = owner;
     this.dialer = dialer;
     this.connected = connected;
+    retries = new Retries(dialer.platform.random());
     address = dialer.first();
     slot = dialer.isOfOwnCluster() ? VertxHost.of(context.owner()) : null;
     calls = new PendingCalls(context, this);
@@ -141,7 +140,7 @@ public final class BridgePath implements CallPath {
    *
    * @param leaseMs negative for the usual one
    */
-  static Future<BridgePath> connectToVoters(Vertx vertx, long leaseMs) {
+  public static Future<BridgePath> connectToVoters(Vertx vertx, long leaseMs) {
     return connect(vertx, own -> new VoterDialer(own, KnownVoters.of(vertx), leaseMs), 0, false);
   }
 
@@ -271,7 +270,7 @@ public final class BridgePath implements CallPath {
 
   @Override
   public long nowMs() {
-    return System.nanoTime() / 1_000_000;
+    return dialer.platform.nowMs();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.bridge.ClientPlatform;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
@@ -25,7 +26,7 @@ final class BusRelay implements Shareable {
 
   private BusRelay(Vertx vertx) {
     this.vertx = vertx;
-    LocalMessages messages = new LocalMessages(() -> System.nanoTime() / 1_000_000, name -> false, this::call);
+    LocalMessages messages = new LocalMessages(ClientPlatform.REAL::nowMs, name -> false, this::call);
     vertx.eventBus().addOutboundInterceptor(delivery -> {
       if (Host.of(vertx).isPresent()) { // which takes them itself
         delivery.next();

@@ -98,6 +98,11 @@ final class SimulatedHost {
         .compose(deployed -> Host.start(vertx, options, starting -> host = starting, platform)).onComplete(ready));
   }
 
+  /** A process that has a Vert.x instance, and no host. */
+  void startWithoutHost() {
+    vertx = newVertx();
+  }
+
   private Vertx newVertx() {
     SimulatedThread loop = thread();
     SimulatedThread worker = thread();

@@ -96,6 +96,21 @@ final class SimulatedNetwork {
         && wires[other.machine][one.machine] == Wire.CARRIES;
   }
 
+  /** Runs the arrival on the core of the receiver, unless the wire drops the message. */
+  void carry(SimulatedHost from, SimulatedHost to, int bytes, Runnable arrival) {
+    Runnable travel = () -> {
+      long[] arrivals = lastArrivalUs[from.machine];
+      arrivals[to.machine] = Math.max(arrivals[to.machine], world.nowUs() + world.delayUs(USUAL_DELAY_US));
+      arrivals[to.machine] += (long) usPerByte * bytes;
+      world.afterUs(arrivals[to.machine] - world.nowUs(), () -> to.core.execute(arrival));
+    };
+    if (wires[from.machine][to.machine] == Wire.CARRIES) {
+      travel.run();
+    } else if (wires[from.machine][to.machine] == Wire.HOLDS) {
+      held.add(travel);
+    }
+  }
+
   private void look() {
     plugs.values().forEach(each -> each.look(1));
     world.after(LOOK_EVERY_MS, this::look);
@@ -141,29 +156,20 @@ final class SimulatedNetwork {
     @Override
     public Future<Void> send(String node, Buffer message) {
       Plug to = plugs.get(node);
-      Wire wire = wires[host.machine][to.host.machine];
       if (message.length() > losesLongerThan) {
         losesLongerThan = Integer.MAX_VALUE;
-      } else if (wire == Wire.CARRIES && to.host.isDead() && world.random.nextBoolean()) { // else a late reset
+      } else if (wires[host.machine][to.host.machine] == Wire.CARRIES && to.host.isDead()
+          && world.random.nextBoolean()) { // else a late reset
         return Future.future(sent -> host.core.execute(() -> sent.fail(new Refused("connection refused"))));
-      } else if (wire == Wire.CARRIES) {
-        carry(to, message);
-      } else if (wire == Wire.HOLDS) {
-        held.add(() -> carry(to, message));
+      } else {
+        carry(host, to.host, message.length(), () -> {
+          if (to.receiver != null) {
+            world.steps++;
+            to.receiver.accept(host.nodeId, message);
+          }
+        });
       }
       return Future.succeededFuture();
-    }
-
-    private void carry(Plug to, Buffer message) {
-      long[] arrivals = lastArrivalUs[host.machine];
-      arrivals[to.host.machine] = Math.max(arrivals[to.host.machine], world.nowUs() + world.delayUs(USUAL_DELAY_US));
-      arrivals[to.host.machine] += (long) usPerByte * message.length();
-      world.afterUs(arrivals[to.host.machine] - world.nowUs(), () -> to.host.core.execute(() -> {
-        if (to.receiver != null) {
-          world.steps++;
-          to.receiver.accept(host.nodeId, message);
-        }
-      }));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.netty.channel.AbstractEventLoop;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.DefaultChannelPromise;
 import io.netty.util.concurrent.DefaultPromise;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -157,12 +158,36 @@ final class SimulatedThread extends AbstractEventLoop {
     return this == other;
   }
 
-  // ---------------------------------------------------------------- it has no sockets, and ends only with its process
+  @Override
+  public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+    Planned all = new Planned(world.nowMs() + unit.toMillis(first));
+    repeat(all, task, first, delay, unit);
+    return all;
+  }
 
   @Override
-  public ChannelFuture register(Channel channel) {
-    throw new UnsupportedOperationException();
+  public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long first, long period, TimeUnit unit) {
+    return scheduleWithFixedDelay(task, first, period, unit);
   }
+
+  private void repeat(Planned all, Runnable task, long next, long delay, TimeUnit unit) {
+    schedule(() -> {
+      if (!all.isCancelled()) {
+        task.run();
+        repeat(all, task, delay, delay, unit);
+      }
+    }, next, unit);
+  }
+
+  /** For a channel that consists of event-bus messages. */
+  @Override
+  public ChannelFuture register(Channel channel) {
+    ChannelPromise done = new DefaultChannelPromise(channel, this);
+    channel.unsafe().register(this, done);
+    return done;
+  }
+
+  // ---------------------------------------------------------------- it has no sockets, and ends only with its process
 
   @Override
   public ChannelFuture register(ChannelPromise promise) {

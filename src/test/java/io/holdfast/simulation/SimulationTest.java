@@ -9,6 +9,7 @@ import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -54,6 +55,15 @@ class SimulationTest {
   }
 
   @Test
+  void noSeedCostsANodeWithoutAHostItsLockItsOrderOrACall() {
+    Set<CallerRun.Trouble> met = EnumSet.noneOf(CallerRun.Trouble.class);
+    assertNoFindings((SEEDS + 4) / 5, seed -> CallerRun.of(seed, met));
+    if (SEEDS >= USUAL_SEEDS) {
+      assertThat(met).containsExactly(CallerRun.Trouble.values());
+    }
+  }
+
+  @Test
   void noSeedShowsHalfATransactionOrAnotherOrderThanASerialOne(@TempDir Path directory) {
     Set<TransactionRun.Situation> met = EnumSet.noneOf(TransactionRun.Situation.class);
     assertNoFindings((SEEDS + 4) / 5, seed -> met.addAll(TransactionRun.of(seed, directory)));
@@ -85,5 +95,6 @@ class SimulationTest {
       assertThat(RandomRun.of(seed, one, new Coverage())).as("seed %d", seed)
           .isEqualTo(RandomRun.of(seed, other, new Coverage())).hasSizeGreaterThan(50);
     }
+    assertThat(CallerRun.of(FIRST, new HashSet<>())).isEqualTo(CallerRun.of(FIRST, new HashSet<>()));
   }
 }

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public sealed class BridgeDialer permits VoterDialer {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.client.BridgeDialer");
 
+  public final ClientPlatform platform;
   private final Context context;
   private final NetClientOptions options;
   private final NetClient client;
@@ -39,12 +40,13 @@ public sealed class BridgeDialer permits VoterDialer {
 
   /** Call this and all methods on the context. */
   public BridgeDialer(Context context, BridgeAddress address) {
-    this(context, optionsOf(address));
+    this(context, optionsOf(address), ClientPlatform.REAL);
     given = address;
   }
 
-  BridgeDialer(Context context, NetClientOptions options) {
+  BridgeDialer(Context context, NetClientOptions options, ClientPlatform platform) {
     this.context = context;
+    this.platform = platform;
     this.options = options.setTcpNoDelay(true).setTcpKeepAlive(true);
     client = context.owner().createNetClient(options);
   }

@@ -36,6 +36,7 @@ public final class KnownVoters implements Shareable {
   }
 
   final BusChannels channels;
+  final ClientPlatform platform;
   private final Vertx vertx;
   private final Map<String, Voter> heard = new LinkedHashMap<>(); // this and the next two: on the context
   private String cluster = "";
@@ -43,10 +44,12 @@ public final class KnownVoters implements Shareable {
   private volatile boolean areChosen;
   private volatile List<Voter> listed = List.of();
 
-  private KnownVoters(Vertx vertx) {
+  private KnownVoters(Vertx vertx, ClientPlatform platform) {
     this.vertx = vertx;
+    this.platform = platform;
     ContextInternal context = BusTransport.lastingContext((VertxInternal) vertx);
-    channels = new BusChannels(context, UUID.randomUUID().toString());
+    UUID id = new UUID(platform.random().nextLong(), platform.random().nextLong());
+    channels = new BusChannels(context, id.toString());
     context.runOnContext(start -> channels.listen(null).compose(open -> listen()).onSuccess(open -> ask())
         .onFailure(e -> log.warn("this node cannot find voters, because the event bus has not registered its address "
             + "({}); check the cluster manager, and restart this node", e.toString())));
@@ -54,13 +57,18 @@ public final class KnownVoters implements Shareable {
 
   /** Begins to listen at the first call. */
   public static KnownVoters of(Vertx vertx) {
+    return of(vertx, ClientPlatform.REAL);
+  }
+
+  /** The platform of the first call is that of all clients of these hosts. */
+  public static KnownVoters of(Vertx vertx, ClientPlatform platform) {
     return vertx.sharedData().<String, KnownVoters>getLocalMap(SHARED_MAP)
-        .computeIfAbsent(SHARED_MAP, first -> new KnownVoters(vertx));
+        .computeIfAbsent(SHARED_MAP, first -> new KnownVoters(vertx, platform));
   }
 
   private Future<Void> listen() {
     return vertx.eventBus().consumer(CallerOffer.OFFERS, message -> CallerOffer.read(message.body())
-        .ifPresent(offer -> hear(offer, System.nanoTime() / 1_000_000))).completion();
+        .ifPresent(offer -> hear(offer, platform.nowMs()))).completion();
   }
 
   private void ask() {

@@ -50,7 +50,7 @@ public final class VoterDialer extends BridgeDialer {
 
   /** @param leaseMs negative for that of the offers */
   public VoterDialer(ContextInternal context, KnownVoters voters, long leaseMs) {
-    super(context, new NetClientOptions().setConnectTimeout(CONNECT_MS));
+    super(context, new NetClientOptions().setConnectTimeout(CONNECT_MS), voters.platform);
     this.context = context;
     this.voters = voters;
     this.leaseMs = leaseMs;
@@ -75,13 +75,9 @@ public final class VoterDialer extends BridgeDialer {
     return routes().stream().filter(route -> route.address == address).findAny();
   }
 
-  private static long nowMs() {
-    return System.nanoTime() / 1_000_000;
-  }
-
   @Override
   public BridgeAddress first() {
-    long nowMs = nowMs();
+    long nowMs = platform.nowMs();
     return routes().stream().min(Comparator.<Route>comparingLong(route -> Math.max(nowMs, route.avoidedUntilMs))
         .thenComparing(route -> route.isPort != prefersPort).thenComparing(route -> !route.voter.offer.leads()))
         .orElseThrow().address;
@@ -96,7 +92,7 @@ public final class VoterDialer extends BridgeDialer {
 
   @Override
   public void avoid(BridgeAddress failed) {
-    find(failed).ifPresent(route -> route.avoidedUntilMs = nowMs() + AVOIDED_MS);
+    find(failed).ifPresent(route -> route.avoidedUntilMs = platform.nowMs() + AVOIDED_MS);
   }
 
   @Override
@@ -119,7 +115,7 @@ public final class VoterDialer extends BridgeDialer {
   @Override
   public Optional<BridgeAddress> better(BridgeAddress present) {
     boolean isAtLeader = find(present).filter(route -> route.voter.offer.leads()).isPresent();
-    long nowMs = nowMs();
+    long nowMs = platform.nowMs();
     return routes.stream().filter(route -> route.voter.offer.leads() && route.avoidedUntilMs <= nowMs
         && (route.isPort ? !isAtLeader || !prefersPort : !isAtLeader && !prefersPort)).findFirst()
         .map(route -> route.address);
