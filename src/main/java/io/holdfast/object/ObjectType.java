@@ -119,13 +119,10 @@ public final class ObjectType {
     return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed), Options.none(name), false);
   }
 
-  /** As {@link #ofPlainInstance}. The arguments of a collection get the classes of what it contains now. */
-  @ApiStatus.Internal
-  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed) {
-    return ofInstance(name, instance, exposed, Set.of(), null);
-  }
-
-  /** The same with further interfaces that travel by reference, and with type arguments, which may be null. */
+  /**
+   * As {@link #ofPlainInstance}, with further interfaces that travel by reference, and with type arguments, which may
+   * be null. The arguments of a collection get the classes of what it contains now.
+   */
   @ApiStatus.Internal
   public static ObjectType ofInstance(String name, Object instance, Set<String> exposed, Set<Class<?>> remote,
       JavaType typed) {

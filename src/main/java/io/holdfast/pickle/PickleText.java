@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.Surrogates;
 import io.holdfast.value.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -78,21 +79,7 @@ final class PickleText {
   }
 
   static byte[] encoded(String value) {
-    return hasLoneSurrogate(value) ? withSurrogates(value) : value.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static boolean hasLoneSurrogate(String value) {
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      if (Character.isSurrogate(c)) {
-        if (i + 1 < value.length() && Character.isSurrogatePair(c, value.charAt(i + 1))) {
-          i++;
-        } else {
-          return true;
-        }
-      }
-    }
-    return false;
+    return Surrogates.hasLone(value) ? withSurrogates(value) : value.getBytes(StandardCharsets.UTF_8);
   }
 
   private static byte[] withSurrogates(String value) {

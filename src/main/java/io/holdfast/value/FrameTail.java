@@ -65,7 +65,7 @@ public final class FrameTail {
     }
     return switch (value) {
       case BytesValue bytes -> refer(out, sink, "bytes", ByteBuffer.wrap(bytes.value()));
-      case StringValue text -> !ValueWriter.hasLoneSurrogate(text.value())
+      case StringValue text -> !Surrogates.hasLone(text.value())
           && refer(out, sink, "text", ByteBuffer.wrap(text.value().getBytes(StandardCharsets.UTF_8)));
       case ListValue list -> numbers(out, sink, list) || FrameTable.write(out, sink, list.items(), depth);
       default -> false;

@@ -70,21 +70,9 @@ final class ValueWriter {
 
   /** Python's text may contain half a surrogate pair. UTF-8 has no bytes for it, so JSON needs an escape. */
   private static void escapeIfNeeded(JsonGenerator out, String text) {
-    if (hasLoneSurrogate(text)) {
+    if (Surrogates.hasLone(text)) {
       out.setHighestNonEscapedChar(LAST_OF_ASCII);
     }
-  }
-
-  static boolean hasLoneSurrogate(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))) {
-        if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
-          return true;
-        }
-        i++;
-      }
-    }
-    return false;
   }
 
   private static void items(JsonGenerator out, Collection<Value> items, int depth) throws IOException {

@@ -461,11 +461,6 @@ class BacklogTest {
       }
 
       @Override
-      protected boolean declaresRate(ActorClasses deployed) {
-        return false;
-      }
-
-      @Override
       public Unavailable throttled(String message) {
         return new Unavailable(message);
       }

@@ -65,9 +65,6 @@ public abstract class TaskCode {
   /** Returns how often these tasks may begin, as the code that is deployed now says. Cheap. */
   public abstract RateRule rate(String operation, ActorClasses classes);
 
-  /** Whether one of these tasks has a rate, or a key for it. */
-  protected abstract boolean declaresRate(ActorClasses classes);
-
   /** Returns the error that the code's own {@code Throttled} with this message would become. */
   protected abstract HoldfastException throttled(String message);
 

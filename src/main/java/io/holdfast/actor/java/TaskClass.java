@@ -146,11 +146,6 @@ public final class TaskClass extends TaskCode {
   }
 
   @Override
-  protected boolean declaresRate(ActorClasses classes) {
-    return rates.values().stream().anyMatch(RateRule::isDeclared);
-  }
-
-  @Override
   protected String throttlingOption() {
     return "@TaskPolicy(throttledFor = …) on its method";
   }

@@ -66,11 +66,6 @@ final class WorkerTasks extends TaskCode {
   }
 
   @Override
-  protected boolean declaresRate(ActorClasses classes) {
-    return rate(RUN, classes).isDeclared();
-  }
-
-  @Override
   protected String throttlingOption() {
     return "@holdfast.task(throttled_for=…)";
   }
