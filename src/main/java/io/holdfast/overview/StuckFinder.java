@@ -4,6 +4,7 @@ import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class StuckFinder {
   private final Thresholds thresholds;
   private final Map<String, Client> clients;
   private final Set<String> blocked = new HashSet<>(); // clients that wait for the holders of something
+  private final Map<String, Long> latestHoldMs = new HashMap<>(); // how long ago each client last got something
   private final List<Stuck> found = new ArrayList<>();
 
   private StuckFinder(Map<String, Client> clients, Thresholds thresholds) {
@@ -36,6 +38,8 @@ final class StuckFinder {
     StuckFinder finder = new StuckFinder(clients, thresholds);
     objects.forEach(object -> object.who().waiting().stream().filter(Who.Waits::blocked)
         .forEach(wait -> finder.blocked.add(wait.client())));
+    objects.forEach(object -> object.who().holders()
+        .forEach(hold -> finder.latestHoldMs.merge(hold.client(), hold.heldMs(), Math::min)));
     Deadlocks.find(objects, thresholds.deadlockMs()).forEach(finder::deadlock);
     objects.forEach(finder::look);
     finder.found.sort(Comparator.comparingLong(Stuck::sinceMs).reversed());
@@ -47,7 +51,7 @@ final class StuckFinder {
   private void deadlock(Deadlocks.Cycle cycle) {
     boolean certain = cycle.clients().stream().allMatch(id -> clients.containsKey(id) && clients.get(id).oneTask());
     if (!certain && cycle.clients().stream().anyMatch(id -> clients.containsKey(id)
-        && clients.get(id).silentMs() < thresholds.deadlockMs())) {
+        && silentMs(clients.get(id)) < thresholds.deadlockMs())) {
       return; // another task of that client is at work, and may let go
     }
     Set<String> members = new HashSet<>(cycle.clients());
@@ -136,7 +140,12 @@ final class StuckFinder {
 
   private long silentMs(Who.Holds hold) {
     Client client = clients.get(hold.client());
-    return client == null ? hold.silentMs().orElse(hold.heldMs()) : client.silentMs();
+    return client == null ? Math.min(hold.heldMs(), hold.silentMs().orElse(Long.MAX_VALUE)) : silentMs(client);
+  }
+
+  /** A client that has waited for what it now holds could not call meanwhile, so its silence begins with the hold. */
+  private long silentMs(Client client) {
+    return Math.min(client.silentMs(), latestHoldMs.getOrDefault(client.client(), Long.MAX_VALUE));
   }
 
   private void queue(InUse object, Use.Queue queue) {

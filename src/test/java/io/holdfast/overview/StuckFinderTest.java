@@ -122,6 +122,20 @@ class StuckFinderTest {
   }
 
   @Test
+  void theTimeThatAClientHasWaitedForWhatItHoldsIsNoSilence() {
+    List<Client> clients = List.of(client("1", true, LONG), client("2", true, LONG));
+    for (String kind : List.of("lock", "read", "write", Who.PERMIT, Who.ITEM)) {
+      List<Who.Holds> justGot = List.of(new Who.Holds("1", "", "", kind, 1, 100, Optional.empty(), Optional.empty(),
+          Optional.of(LONG)));
+      InUse awaited = object("door", justGot, List.of(waits("2", "acquire", true, LONG)), null, 0);
+      assertThat(stuck(clients, awaited)).as(kind).isEmpty();
+      assertThat(stuck(List.of(), awaited)).as("%s of a client at another host", kind).isEmpty();
+      assertThat(stuck(clients, lock("stock", "1", "2"), object("door", justGot, List.of(), null, 0)))
+          .as("%s beside an older lock", kind).isEmpty();
+    }
+  }
+
+  @Test
   void aSilentHolderIsNamedUnlessItsLeaseEnds() {
     List<Client> clients = List.of(client("1", true, LONG), client("2", true, LONG));
     assertThat(only(stuck(clients, lock("stock", "1", "2")), Reason.SILENT_HOLDER)).isEqualTo(
