@@ -122,7 +122,8 @@ public final class HttpEntrance {
       return own.proxy == null && own.isLoopback();
     }).compose(onlyHere -> {
       HttpEntrance entrance = new HttpEntrance(host, own, onlyHere, hasStarted);
-      return entrance.listen().recover(e -> entrance.stop().transform(stopped -> Future.failedFuture(e)));
+      return entrance.signIns.open().compose(read -> entrance.listen())
+          .recover(e -> entrance.stop().transform(stopped -> Future.failedFuture(e)));
     });
   }
 
@@ -383,10 +384,10 @@ public final class HttpEntrance {
     states.close();
   }
 
-  /** Stops accepting connections, cancels waiting calls and signs everybody out. The host keeps running. */
+  /** Stops accepting connections, cancels waiting calls and ends all sessions. The host keeps running. */
   public Future<Void> stop() {
     return new StopSteps().run(this::beginStop).run(() -> host.vertx().cancelTimer(sweep)).run(leaveMetrics)
-        .run(signIns::close).run(this::closeMetrics).run(() -> host.certificates().remove(tls))
+        .await(signIns::close).run(this::closeMetrics).run(() -> host.certificates().remove(tls))
         .await(() -> server == null ? Future.succeededFuture() : server.shutdown(CLOSE_MS, TimeUnit.MILLISECONDS))
         .done();
   }

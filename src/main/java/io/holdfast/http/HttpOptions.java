@@ -19,6 +19,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Options of an {@link HttpEntrance}. By default it listens at 127.0.0.1:{@value #DEFAULT_PORT}.
@@ -42,6 +43,7 @@ public final class HttpOptions {
   private final HttpServerOptions server;
   Users users = new Users(UsersFile.EMPTY);
   URI proxy; // null if there is none
+  Path signInFile; // null if sign-ins end with the entrance
   boolean openMetrics;
   List<NamePattern> namedObjects = List.of();
   int connections = DEFAULT_CONNECTIONS;
@@ -88,6 +90,7 @@ public final class HttpOptions {
     server = new HttpServerOptions(other.server);
     users = other.users;
     proxy = other.proxy;
+    signInFile = other.signInFile;
     openMetrics = other.openMetrics;
     namedObjects = other.namedObjects;
     connections = other.connections;
@@ -103,6 +106,13 @@ public final class HttpOptions {
     viewMs = other.viewMs;
     longestCallMs = other.longestCallMs;
     loopMs = other.loopMs;
+  }
+
+  /** Keeps the sign-ins in this file, so that they outlast a restart. */
+  @ApiStatus.Internal
+  public HttpOptions setSignInFile(Path file) {
+    signInFile = file.toAbsolutePath();
+    return this;
   }
 
   /**

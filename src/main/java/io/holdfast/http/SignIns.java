@@ -4,6 +4,7 @@ import static io.holdfast.wire.AuthProof.base64;
 
 import io.holdfast.access.Principal;
 import io.holdfast.access.UserToken;
+import io.holdfast.access.Users;
 import io.holdfast.bridge.Handshake;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -28,6 +29,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +51,7 @@ final class SignIns {
   private final ConnectionLimiter limiter;
   private final Challenges challenges;
   private final Bearers bearers;
+  private final StoredSignIns stored;
   private final Map<String, SignedIn> byCookie = new ConcurrentHashMap<>();
   private final AtomicInteger delayed = new AtomicInteger(); // answers to wrong keys
   private final AtomicReference<Link> link = new AtomicReference<>(); // the latest, until it is used
@@ -63,6 +66,12 @@ final class SignIns {
     this.limiter = limiter;
     challenges = new Challenges(host.clock());
     bearers = new Bearers(host, options, requests, limiter);
+    stored = new StoredSignIns(host.vertx(), options, host.clock()::wallMs);
+  }
+
+  /** Reads who was signed in before the host started. */
+  Future<Void> open() {
+    return stored.read();
   }
 
   // ---------------------------------------------------------------- who is there
@@ -76,12 +85,46 @@ final class SignIns {
   Future<SignedIn> of(RoutingContext request) {
     Optional<String> token = Bearers.shown(request);
     SignedIn known = token.filter(text -> text.startsWith(UserToken.PREFIX)).isPresent() ? null
-        : byCookie.get(cookie(request));
+        : Optional.ofNullable(byCookie.get(cookie(request))).orElseGet(() -> restore(request));
     if (known != null && !known.isOver()) {
       return Future.succeededFuture(known);
     }
     return token.map(text -> bearers.admit(request, text)).orElseGet(() -> Future.failedFuture(new Denied(
         "sign in first, or send the header 'Authorization: Bearer TOKEN'; 'holdfast users token' makes a token")));
+  }
+
+  /** Continues a sign-in from before the start, if its key still admits that user. Otherwise returns null. */
+  private SignedIn restore(RoutingContext request) {
+    String cookie = cookie(request);
+    return cookie.isEmpty() ? null : stored.find(cookie).map(entry -> restore(request, cookie, entry)).orElse(null);
+  }
+
+  private synchronized SignedIn restore(RoutingContext request, String cookie, StoredSignIns.SignInEntry entry) {
+    if (byCookie.containsKey(cookie) || stored.find(cookie).isEmpty()) { // another request was faster
+      return byCookie.get(cookie);
+    }
+    Optional<Users.UserClaim> claim = Optional.of(entry.user()).filter(name -> !name.isEmpty())
+        .map(options.users::claim);
+    if (claim.map(user -> List.of(user.key())).orElseGet(options.keys::admitting).stream()
+        .noneMatch(key -> entry.wasMadeWith(key, cookie))) {
+      stored.remove(cookie);
+      return null;
+    }
+    SignedIn next = new SignedIn(host.clock().nowMs());
+    return admit(request, claim, cookie, next).map(who -> {
+      enter(cookie, next, who, new ClientInfo(entry.name(), entry.language(), requests.peer(request), false), 0);
+      return next;
+    }).orElse(null);
+  }
+
+  /** The client has the key. Empty if the user is gone, or needs another certificate. */
+  private Optional<Principal> admit(RoutingContext request, Optional<Users.UserClaim> claim, String cookie,
+      SignedIn next) {
+    return claim.isEmpty() ? Optional.of(Principal.TRUSTED)
+        : claim.get().proved(Requests.certificate(request), requests.peer(request), () -> {
+          next.revoke();
+          end(cookie);
+        });
   }
 
   /** Empty if the request has none. */
@@ -147,27 +190,20 @@ final class SignIns {
     Principal who;
     try {
       proof = Handshake.prove(challenge, body, options.keys, options.users);
-      who = proof.claim().isEmpty() ? Principal.TRUSTED : proof.claim().get()
-          .proved(Requests.certificate(request), requests.peer(request), () -> {
-            next.revoke();
-            end(cookie);
-          }).orElseThrow(() -> Handshake.denied(true));
+      who = admit(request, proof.claim(), cookie, next).orElseThrow(() -> Handshake.denied(true));
     } catch (Denied wrongKey) {
       refuseLater(request, body, wrongKey);
       return;
     }
-    try {
-      if (!challenges.spend(challenge)) {
-        throw new Denied("the challenge was used before; ask for another with {\"op\": \"hello\"}");
-      }
-      ClientInfo client = new ClientInfo(proof.name(), proof.language().isEmpty() ? "http" : proof.language(),
-          requests.peer(request), false);
-      begin(request, cookie, next, who, client, Handshake.has(body, "lease") ? proof.leaseMs() : 0,
-          Map.of(Value.of("proof"), Value.of(base64(AuthProof.server(proof.key(), challenge, proof.nonce())))));
-    } catch (HoldfastException refused) {
+    if (!challenges.spend(challenge)) {
       who.leave();
-      throw refused;
+      throw new Denied("the challenge was used before; ask for another with {\"op\": \"hello\"}");
     }
+    ClientInfo client = new ClientInfo(proof.name(), proof.language().isEmpty() ? "http" : proof.language(),
+        requests.peer(request), false);
+    enter(cookie, next, who, client, Handshake.has(body, "lease") ? proof.leaseMs() : 0);
+    welcome(request, cookie, next, proof.key(),
+        Map.of(Value.of("proof"), Value.of(base64(AuthProof.server(proof.key(), challenge, proof.nonce())))));
   }
 
   private void refuseLater(RoutingContext request, DictValue body, Denied wrongKey) {
@@ -185,14 +221,28 @@ final class SignIns {
    * Everything is proved.
    *
    * @param leaseMs 0 if the client wants to hold nothing
+   */
+  private void enter(String cookie, SignedIn next, Principal who, ClientInfo client, long leaseMs) {
+    try {
+      makeRoom();
+      next.begin(host, who, client, leaseMs, options.listedMs);
+    } catch (HoldfastException refused) {
+      who.leave();
+      throw refused;
+    }
+    byCookie.put(cookie, next);
+  }
+
+  /**
+   * Answers with the cookie. A client with a lease is not stored, because it must notice that it has lost its session.
+   *
    * @param more fields of the answer
    */
-  private void begin(RoutingContext request, String cookie, SignedIn next, Principal who, ClientInfo client,
-      long leaseMs, Map<Value, Value> more) {
-    makeRoom();
-    next.begin(host, who, client, leaseMs, options.listedMs);
-    byCookie.put(cookie, next);
-    (next.mayHold() ? next.session().kept() : Future.<Void>succeededFuture()).onComplete(kept -> {
+  private void welcome(RoutingContext request, String cookie, SignedIn next, byte[] key, Map<Value, Value> more) {
+    ClientInfo client = next.session().client();
+    Future<Void> durable = next.mayHold() ? next.session().kept()
+        : stored.add(cookie, key, next.who().name(), client.name(), client.language());
+    durable.onComplete(kept -> {
       if (kept.failed()) {
         end(cookie);
         HttpAnswers.error(request, new Unavailable("the session was not kept, so that it cannot be used: "
@@ -238,19 +288,28 @@ final class SignIns {
       limiter.refused(requests.peer(request), "tried to sign in with a link that is not valid");
       throw new Denied("this link has been used, or is too old: sign in with the key");
     }
-    begin(request, newSecret(), new SignedIn(host.clock().nowMs()), Principal.TRUSTED,
-        new ClientInfo("browser", "http", requests.peer(request), false), 0, Map.of());
+    String cookie = newSecret();
+    SignedIn next = new SignedIn(host.clock().nowMs());
+    enter(cookie, next, Principal.TRUSTED, new ClientInfo("browser", "http", requests.peer(request), false), 0);
+    welcome(request, cookie, next, options.keys.admitting().getFirst(), Map.of());
   }
 
   // ---------------------------------------------------------------- the end
 
   void signOut(RoutingContext request) {
-    end(cookie(request));
-    request.response().removeCookie(cookieName(request));
-    request.response().setStatusCode(204).end();
+    end(cookie(request)).onComplete(gone -> {
+      request.response().removeCookie(cookieName(request));
+      request.response().setStatusCode(204).end();
+    });
   }
 
-  private void end(String cookie) {
+  private Future<Void> end(String cookie) {
+    Future<Void> gone = stored.remove(cookie); // first, or a request could restore it
+    leave(cookie);
+    return gone;
+  }
+
+  private void leave(String cookie) {
     SignedIn known = byCookie.remove(cookie);
     if (known != null) {
       known.leave(host);
@@ -263,14 +322,19 @@ final class SignIns {
     byCookie.forEach((cookie, each) -> {
       if (each.isOver() || each.idleMs(now) > (each.mayHold() ? each.session().leaseMs() : options.signedInMs)) {
         end(cookie);
+      } else {
+        stored.renew(cookie, each.idleMs(now));
       }
     });
     bearers.sweep();
   }
 
-  void close() {
-    byCookie.keySet().forEach(this::end);
+  /** The stored sign-ins stay. */
+  Future<Void> close() {
+    sweep();
+    byCookie.keySet().forEach(this::leave);
     bearers.close();
+    return stored.whenWritten();
   }
 
   private String newSecret() {

@@ -27,6 +27,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ final class Listeners {
   private static final String WRONG_ADDRESS = ".*(cannot assign|can't assign|permission denied).*";
 
   private final Host host;
+  private final Path signInFile;
   private final Terminal terminal;
   private final AuthKey key;
   private final OtherKeys otherKeys;
@@ -63,6 +65,7 @@ final class Listeners {
     settings = setup.settings;
     grace = Duration.ofMillis(settings.whole(Setting.GRACE));
     journal = setup.journal();
+    signInFile = setup.data.resolve("sign-ins");
     key = setup.key;
     otherKeys = setup.otherKeys;
     templates = setup.input.templates();
@@ -101,7 +104,7 @@ final class Listeners {
 
   private HttpOptions httpOptions(Endpoint at) {
     HttpOptions options = new HttpOptions(key.asGiven()).setAddress(at.host(), at.port()).setOtherKey(otherKeys.other())
-        .setOpenMetrics(settings.flag(Setting.HTTP_OPEN_METRICS))
+        .setOpenMetrics(settings.flag(Setting.HTTP_OPEN_METRICS)).setSignInFile(signInFile)
         .setConnections(settings.count(Setting.HTTP_CONNECTIONS)).setBodyBytes(settings.count(Setting.HTTP_BODY));
     users.ifPresent(file -> options.setUsers(file.users()));
     if (settings.text(Setting.TLS_KEY) != null) {
