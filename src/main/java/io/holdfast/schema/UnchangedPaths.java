@@ -65,8 +65,8 @@ public final class UnchangedPaths {
   }
 
   /**
-   * Whether a conversion has failed because of a false claim. Workers and hosts of 0.9 report only the text of an
-   * error, so the bridge protocol prescribes these words.
+   * Whether a conversion has failed because of a false claim. A worker reports only the text of an error, so the
+   * bridge protocol prescribes these words.
    */
   public static boolean isBroken(String error) {
     return error.contains(ADVICE);

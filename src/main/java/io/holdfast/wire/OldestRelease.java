@@ -5,7 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The oldest release that may be at the other end of a bridge. Only the handshake checks it, on both sides. */
+/**
+ * The oldest release that may be at the other end of a bridge, or in the same cluster. The handshake checks it on both
+ * sides. Code that only this release needs names this class, and goes when the release is raised.
+ */
 @ApiStatus.Internal
 public final class OldestRelease {
   public static final String NAME = "0.9";

@@ -28,7 +28,7 @@ public record NodeTraits(Map<String, String> attributes) {
   private static final String ACCEPTS = "holdfast.accepts.";
   private static final String PROTOCOL = "holdfast.protocol";
   private static final String LEAST_PROTOCOL = "holdfast.protocol.least";
-  private static final String LINKS = "holdfast.links"; // only hosts of 0.9 read it
+  private static final String LINKS = "holdfast.links"; // only hosts of the OldestRelease read it
   private static final String LINKS_ONLY = "holdfast.links.only";
 
   /** Those of this node. */

@@ -123,7 +123,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
         "written", written, "owner", owner, "problem", problem, "takes_work", takesWork,
-        "consents", canVote(), // only hosts of 0.9 read it, and make no link without it
+        "consents", canVote(), // a host of the OldestRelease makes no link without it
         "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
         "checks_users", checksUsers.map(Value::from).orElse(Value.none()), "offers", JavaValues.toValue(offers),
         "phase", phase.name(), "stop", stop.name(), "failing", Value.from(failing));

@@ -131,7 +131,7 @@ final class BusLinks {
       if (message.body() instanceof String guest) {
         on(core, () -> knocked(guest));
       } else if (message.replyAddress() != null) {
-        message.reply(null); // a caller of version 0.9 asks whether there are hosts, and would otherwise lead
+        message.reply(null); // a caller of the OldestRelease asks if there are hosts, and would otherwise lead
       }
     });
     return before == null ? knocks.completion() : knocks.completion().onComplete(done -> before.unregister());

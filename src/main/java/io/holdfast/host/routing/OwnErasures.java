@@ -47,7 +47,11 @@ final class OwnErasures {
     }
   }
 
-  /** The leader stores an entry, and answers with its index. @param isFirst false; leaders of 0.9 expect it */
+  /**
+   * The leader stores an entry, and answers with its index.
+   *
+   * @param isFirst false; a leader of the {@code OldestRelease} expects it
+   */
   @Message.Topic("erase.mark")
   private record Mark(boolean isFirst) implements Message<Long> {
   }

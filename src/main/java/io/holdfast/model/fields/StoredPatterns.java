@@ -19,7 +19,7 @@ final class StoredPatterns {
   private StoredPatterns() {
   }
 
-  /** The third part is for hosts of 0.9 in the same cluster, which otherwise drop a flag that the text sets again. */
+  /** Without the third part, a host of the {@code OldestRelease} drops a flag that the text sets again. */
   static Value write(Object object) {
     Pattern pattern = (Pattern) object;
     boolean maySetFlags = MAY_SET_FLAGS.matcher(pattern.pattern()).find();
