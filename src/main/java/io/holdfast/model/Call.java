@@ -408,7 +408,7 @@ public abstract class Call {
   }
 
   /** The span ends with the answer. */
-  public final void tracedBy(CallSpan begun) {
+  public void tracedBy(CallSpan begun) {
     span = begun;
   }
 

@@ -78,8 +78,7 @@ final class InnerRoutes implements Consumer<Call> {
     boolean isOfRevert = BatchRun.isOfRevert(call); // it follows transactions, which join all of one partition
     if (inner.isOfBatch() && !isOfRevert && !Objects.equals(layout.keyOf(name), layout.keyOf(inner.batchName()))) {
       call.fail(new BadArguments("'" + inner.batchName() + "' and '" + name + "' are not bound to be in the same "
-          + "partition, so they cannot be in one batch; let both names begin with the same {tag}, or neither with "
-          + "one"));
+          + "partition, so they cannot be in one batch; let both names begin with the same {tag}"));
     } else if (layout.partitionOf(name) != layout.partitionOf(root.name())) {
       inOtherPartition(inner, root);
     } else if (name.isEmpty()) {

@@ -61,6 +61,7 @@ public final class CallSpan {
   private final List<Map.Entry<String, String>> times = new ArrayList<>();
   private CallPhase phase = CallPhase.TURN;
   private long sinceNs;
+  private boolean hasEnded;
 
   /**
    * Begins the span of a call with a trace context.
@@ -167,6 +168,9 @@ public final class CallSpan {
   }
 
   public synchronized void enter(CallPhase next) {
+    if (hasEnded) {
+      return;
+    }
     long nowNs = nanos.getAsLong();
     times.add(Map.entry("holdfast." + phase.name().toLowerCase(Locale.ROOT) + "_us",
         String.valueOf((nowNs - sinceNs) / 1_000)));
@@ -174,9 +178,17 @@ public final class CallSpan {
     sinceNs = nowNs;
   }
 
-  /** @param failure null if the call has a result */
+  /**
+   * Has no effect the second time.
+   *
+   * @param failure null if the call has a result
+   */
   public synchronized void end(HoldfastException failure) {
+    if (hasEnded) {
+      return;
+    }
     enter(phase);
+    hasEnded = true;
     tracer(context).sendResponse(context, times, span, report(failure, span, times), TAGS);
   }
 }

@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.call.CallSpan;
 import io.holdfast.value.Value;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
@@ -77,6 +78,13 @@ public final class InnerCall extends Call {
   void runOutside() {
     CallFrame.keepOutside(original);
     routes.accept(original);
+  }
+
+  /** The transaction answers only the original, so that has to end the span. */
+  @Override
+  public void tracedBy(CallSpan begun) {
+    super.tracedBy(begun);
+    original.tracedBy(begun);
   }
 
   /** The answer of an object that has joined goes to the transaction directly. So this one had no effect. */
