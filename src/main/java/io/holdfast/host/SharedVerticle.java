@@ -347,8 +347,9 @@ public final class SharedVerticle implements Deployable {
 
   /**
    * Returns an object whose calls are aborted when their method has run for so long, as by {@code holdfast abort}. The
-   * caller gets {@code Unknown}. The host stops waiting for the method's Future, or interrupts its thread. A durable
-   * object continues with a new instance, from the stored state. Nothing can end a method that blocks an event loop.
+   * caller gets {@code Unknown}, or for a key {@code Timeout}. The host stops waiting for the method's Future, or
+   * interrupts its thread. A durable object continues with a new instance, from the stored state. Nothing can end a
+   * method that blocks an event loop.
    *
    * @throws IllegalArgumentException unless the limit is between a millisecond and a year
    * @throws IllegalStateException for an object of a declared type

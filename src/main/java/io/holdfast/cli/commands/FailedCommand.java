@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "failed", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "List, retry or discard the messages and reminders of actors that have failed, or that wait.",
+      "List, retry or discard the failed or waiting messages and reminders of keys and actors.",
       "Each is listed under the actor that has sent or set it. The host logs who retries and discards."
     },
     footerHeading = "%nExamples:%n",

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast history}. */
 @Command(name = "history", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Show each change of an actor's state and entries, with its time, operation, caller and difference.",
+      "Show each change of a key's or an actor's state and entries, with its time, operation, caller and difference.",
       "A host knows the changes since its latest snapshot. An archive of backups knows earlier ones."
     },
     footerHeading = "%nExamples:%n",

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast revert}. */
 @Command(name = "revert", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Undo changes of actors while they are in use: whole actors, also deleted ones, or chosen fields.",
+      "Undo changes of keys or actors while they are in use: whole ones, also deleted ones, or chosen fields.",
       "It shows what it would change, and asks. It skips the actors that would not be whole, or would lose a change "
           + "that is not faulty. It covers reminders and idempotency keys, and takes back no message or task."
     },

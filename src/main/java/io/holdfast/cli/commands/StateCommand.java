@@ -43,9 +43,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "state", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Show, mend or follow the state of an actor, or find, sort and count actors by their states.",
+      "Show, edit or follow the state of a key or an actor, or find, sort and count them by their states.",
       "One state is printed as JSON; --json adds its number and version. A search and --follow print a line of that "
-          + "for each state, and --entries one for each entry. The host logs who mends."
+          + "for each state, and --entries one for each entry. The host logs who edits."
     },
     footerHeading = "%nExamples:%n",
     footer = {

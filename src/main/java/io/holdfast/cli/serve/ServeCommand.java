@@ -65,7 +65,8 @@ public final class ServeCommand implements CliCommand {
   private String python;
 
   @Option(names = "--http", paramLabel = "HOST:PORT",
-      description = "Show the page, metrics and health here (default 127.0.0.1:7872); port 0 and off as above. Beyond "
+      description = "Serve the dashboard, metrics and health here (default 127.0.0.1:7872); port 0 and off as above. "
+          + "Beyond "
           + "this machine it needs TLS or a proxy.")
   private String http;
 
