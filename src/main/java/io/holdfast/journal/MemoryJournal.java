@@ -33,7 +33,7 @@ public final class MemoryJournal implements Journal {
 
   /**
    * The first number is the time of the start in milliseconds, times 4096. So the numbers increase from run to run
-   * unless the clock is set back, and they stay below 2^53 until the year 2093.
+   * unless the clock is set back or a run averages more than 4096 a millisecond. They stay below 2^53 until 2093.
    */
   @ApiStatus.Internal
   public static long firstNumber(long wallClockMs) {

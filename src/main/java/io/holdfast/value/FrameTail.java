@@ -15,6 +15,9 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The binary form of long bytes, texts and lists of numbers. They follow the JSON of a frame as they are, and
  * {@code {"$tail": [kind, offset, length]}} takes their place. All else stays JSON, so both forms share their rules.
+ *
+ * <p>A long list of records goes by columns, so that its numbers are such lists. CBOR would need a codec in Python and
+ * Node, and Spring MVC would find Jackson's on the class path, and begin to serve it.
  */
 @ApiStatus.Internal
 public final class FrameTail {

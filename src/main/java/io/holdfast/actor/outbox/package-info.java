@@ -41,5 +41,8 @@
  *
  * <p>The source of {@code TaskRelay} begins with a diagram of its phases. One method changes the phase, and asserts
  * that the change is allowed.
+ *
+ * <p>Messages between partitions go one at a time. Only within a partition can a message see whether its predecessor
+ * has changed the target.
  */
 package io.holdfast.actor.outbox;

@@ -18,5 +18,11 @@
  *   <li><b>Traces.</b> A trace is a fact of its own, so an actor without traces stores nothing for them. Start at
  *       {@code ActorTraces}.
  * </ul>
+ *
+ * <p><b>The file is H2's MVStore</b>, a small B-tree in pure Java, which finds actors by name and by reminder time
+ * without an index in the heap. RocksDB and LMDB need native libraries, and memory that {@code -Xmx} does not limit.
+ * RocksDB would be the choice if large dicts had to go to disk. Snapshots would copy damage to its pages, so
+ * {@code BlockSums} checks each block when it is read and in the background, not all at startup. A checkpoint pins a
+ * version of the file, because copying it would get slower as the data grows.
  */
 package io.holdfast.actor.store;

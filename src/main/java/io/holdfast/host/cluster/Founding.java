@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Begins the log of a new cluster. Raft needs its first voters before it can decide anything, so the hosts agree on
  * them with single-decree Paxos. Any host may propose, and may die at any step. {@link Founders} says whose consent is
  * a quorum. Runs on the core's thread.
+ *
+ * <p>If a host simply appointed the first voters, two hosts could start two logs, or a crash could leave a log without
+ * a quorum.
  */
 final class Founding {
   private static final Logger logger = LoggerFactory.getLogger(Founding.class);

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * Where the copies of all partitions are, and the one move that improves it most. It has no memory: a move that is half
  * done shows in the copies, so the next leader of partition 0 goes on with it.
  *
+ * <p>A stored placement could disagree with Ratis. Ratis's priorities are not used, because they would replace a leader
+ * without ending its lease.
+ *
  * @param copies how many hosts should keep each partition
  * @param sites all hosts with a data directory that are there, or have a vote
  */

@@ -20,5 +20,13 @@
  * object in its memory. It has a {@code Link} to each host with the secret, whose connections consist of event-bus
  * messages ({@code BusLinks}, {@code BusConnection}). So the core treats a guest as any node without a log, but takes
  * only the messages of {@code GuestRights} from it, and never believes that it is a voter or leads.
+ *
+ * <p><b>Links share the log's port</b>, so firewalls need no further rule. Netty cannot take over the TLS of Raft's
+ * blocking connections, so a link identifies itself before its handshake. Each link has its own connection, which
+ * snapshots cannot delay. Ports have the fixed offsets 330 and 660, so that one number describes a host. Round offsets
+ * would collide with other hosts on the same machine.
+ *
+ * <p>The event bus reads all its sockets on one loop, and writes each on the loop that has first used it. If that were
+ * an object's loop, a slow method would hold up its whole node.
  */
 package io.holdfast.host.network;

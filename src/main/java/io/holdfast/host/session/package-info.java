@@ -40,5 +40,10 @@
  *
  * <p>A client in the JVM of a host has no connection whose silence would tell it that its host is cut off. So its node
  * asks the leader about its session every second, and the client's {@code SessionLife} counts from the latest answer.
+ *
+ * <p><b>One session covers all partitions</b>, so that a client cannot lose some locks and keep others. Other
+ * partitions admit its calls without asking first, and so keep working while partition 0 has no quorum. They ask
+ * whether it has ended instead of waiting to be told, so a lost message costs only time. The call that confirms an item
+ * may go to any partition. Forwarding each confirmation would cost that call a write, and tie it to another quorum.
  */
 package io.holdfast.host.session;

@@ -18,6 +18,11 @@ import org.jetbrains.annotations.ApiStatus;
  * How a cluster divides its objects among several logs. The log of partition 0 has it. The partition of a name that is
  * in use never changes, so a node with an earlier version sends a call either to the right partition or to partition 0.
  *
+ * <p>The layout is in the log because settings could differ between hosts. It lists the actor types, because a slash
+ * does not identify an actor, and some nodes lack the classes. Only actors and tagged names spread, because hashing
+ * every name would break existing batches. A batch over two tags is refused even if they hash to the same partition, so
+ * that no batch works by luck.
+ *
  * @param version ascends with each change; 0 for a cluster that was never divided
  * @param cluster the id of the cluster
  * @param count how many partitions there are

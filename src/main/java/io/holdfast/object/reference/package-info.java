@@ -21,5 +21,9 @@
  *
  * <p>The user's code calls listeners on any thread. The monitor of {@code ListenerTable} guards all mailboxes, and
  * neither a conversion nor an answer runs under it.
+ *
+ * <p>In place of the mailboxes, a queue for each listener would end with its node, need a permission, and cost a call
+ * for each event. An event for several listeners is converted once only if it has just texts and primitives, because
+ * the sender may change other arguments in between.
  */
 package io.holdfast.object.reference;
