@@ -112,7 +112,8 @@ class Pipeline:
 
     Calls of one object run in their order. At the end, the block waits for all answers, and raises the first error that
     nobody has asked for. Locks belong to a task that waits for them, and so have no place here. Await the
-    object that a job calls before you plan the job here.
+    object that a job calls before you plan the job here. Write `later(await proxy)` for an object with `idle_ttl`, so
+    that it is created again if it has expired.
 
     If the task is cancelled, so are the calls. Items that it has not received go back."""
 

@@ -1,6 +1,9 @@
 """Programs call the classes of workers as methods of a manager, so each new method of it could hide one.
 
-Such a method leaves to its namesake the calls that make no sense for itself."""
+Such a method leaves to its namesake the calls that make no sense for itself. So `actor`, `run_actors` and the methods
+for states keep a call that has an actor class, that fits them and names an actor type of the host, or that passes a
+function to a method for states. If the host does not say within 2 s whether a name is an actor type, it counts as one.
+`share` goes to a worker that offers that name, and after `Manager.register("actor")`, so does every `m.actor()`."""
 import functools
 import inspect
 from typing import Any, Callable, Dict, Optional, Tuple, TypeVar, cast

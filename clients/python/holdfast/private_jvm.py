@@ -1,7 +1,11 @@
 """The JVMs that serve the private hosts of this process. PrivateHosts.java describes the requests and the answers.
 
 A JVM reads requests from a pipe, and ends when that pipe does. So it ends with this process, however that happens.
-Only the children that this process has forked while a host ran keep it for longer, through that host's lifeline."""
+Only the children that this process has forked while a host ran keep it for longer, through that host's lifeline.
+So a program can become a daemon. A child's own managers get a new JVM.
+
+Hosts share a JVM unless the command, PATH, the locale or a variable of Holdfast or Java has changed. With -Xmx, hosts
+that run at the same time get a JVM each. An unused JVM ends at once on Windows, or when the program forks."""
 import contextlib
 import json
 import os
