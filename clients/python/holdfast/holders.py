@@ -1,7 +1,10 @@
 """Decides under which name a call of a lock goes to the host, for threads and for asyncio.
 
 The host knows a holder only by its name, which is usually that of a thread or task. A `Claim` remembers the name of
-one acquisition, so that a `with` block or a hold can end anywhere. It also keeps other callers from using that name."""
+one acquisition, so that a `with` block or a hold can end anywhere. It also keeps other callers from using that name.
+
+In a ThreadPoolExecutor, a thread's next job owns the locks of that thread, except the blocks and holds of a suspended
+generator, of `asyncio.to_thread` and of a loop's default executor."""
 import itertools
 import os
 import threading
