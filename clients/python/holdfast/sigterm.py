@@ -1,6 +1,8 @@
 """Lets the first SIGTERM stop all worker loops. A handler that the program had before runs, too.
 
-If the signal would end the program, its actors first finish their calls and tasks."""
+If the signal would end the program, its actors first finish their calls and tasks. A program with a handler of its own
+must exit by itself, or raise the signal again as uvicorn does: `signal.raise_signal` is wrapped so that it waits, too.
+As any handler in Python, this one waits while the main thread is in native code, unless `grace=0`."""
 import _thread
 import contextlib
 import functools

@@ -1,7 +1,9 @@
 """Keeps unset fields unset through an upgrade or a downgrade that copies their dicts.
 
 A copy does not say where it comes from, and two equal dicts may differ in what was set. So the conversion runs on two
-variants of its input: one without the unset fields, and one with a tracer in each dict that has any."""
+variants of its input: one without the unset fields, and one with a tracer in each dict that has any. What it
+raises then is ignored. If both runs fail, the fields of a copy count as set. So does a field whose default has changed,
+in a model that the upgrade builds."""
 import copy
 from collections.abc import Iterator
 from typing import Any, Callable
