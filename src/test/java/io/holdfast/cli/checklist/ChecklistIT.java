@@ -80,7 +80,7 @@ class ChecklistIT {
     deployment.assertAllTaken();
   }
 
-  /** The steps of docs/reference/access.md. */
+  /** The steps for a running cluster in docs/access.md. */
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void noCallFailsWhileTlsAndUsersAreTurnedOn() throws Exception {
