@@ -15,6 +15,7 @@ from typing import Any, ClassVar, Optional
 import holdfast
 from holdfast import Actor, ActorKit, Message
 
+from . import actor_programs as programs
 from .host import PACKAGES, starts_hosts
 from .marks import release
 
@@ -217,11 +218,15 @@ class KitTest(unittest.TestCase):
         self.assertRaisesRegex(RuntimeError, "ActorKit", Box().plan)
 
 
+def with_output(program: str) -> tuple[str, list[str]]:
+    """A program, and the lines that its comments say it prints."""
+    return program, re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
+
+
 def examples_of(page: str) -> tuple[str, list[str]]:
     """The Python code of a guide as one program, and the lines that its comments say it prints."""
     text = (GUIDE.parent / page).read_text(encoding="utf-8")
-    program = "\n".join(re.findall(r"^```python\n(.*?)^```", text, re.M | re.S))
-    return program, re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
+    return with_output("\n".join(re.findall(r"^```python\n(.*?)^```", text, re.M | re.S)))
 
 
 @starts_hosts
@@ -240,6 +245,11 @@ class PrivateHostTest(unittest.TestCase):
 
     def test_the_order_of_the_guide_to_requests_and_tasks(self) -> None:
         program, expected = examples_of("requests-and-tasks.md")
+        self.assertEqual(["paid"], expected)
+        self.assert_prints(expected, program)
+
+    def test_an_order_with_a_request_and_a_refund(self) -> None:
+        program, expected = with_output(programs.ORDERS)
         self.assertEqual(2, len(expected))
         self.assert_prints([*expected, "cancelled True", "confirmed False"],
                            program + ORDERS_ON_A_HOST + THROTTLED_MAIL)
@@ -250,19 +260,19 @@ class PrivateHostTest(unittest.TestCase):
         self.assert_prints(expected, program)
 
     def test_the_programs_of_the_guides_to_states_and_searches(self) -> None:
-        program, expected = examples_of("states.md")
+        program, expected = with_output(programs.STATES)
         self.assertGreater(len(expected), 8)
-        # The guide's consumer runs for ever, so the test ends it after its first job.
+        # The consumer runs for ever, so the test ends it after its first job.
         bounded = program.replace("changes.consume()", "itertools.islice(changes.consume(), 1)")
-        searches, found = examples_of("searches.md")
+        searches, found = with_output(
+            programs.BEFORE_SEARCH + examples_of("searches.md")[0] + programs.AFTER_SEARCH)
         self.assertEqual(6, len(found))
         searches = searches.replace('"order"', '"sorted_order"').replace("m = holdfast.Manager()", "")  # one host
         by_index = "while not anns.page(9).index: pass\nprint(anns.page(9).read)"
         self.assert_prints([*expected, *found, "3"], "import itertools\n" + bounded + searches + by_index)
 
     def test_the_classes_of_the_guide_to_deployments(self) -> None:
-        page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")
-        self.assert_prints(["2 5 7"], "\n".join(re.findall(r"^```python\n(.*?)^```", page, re.M | re.S)) + DEPLOYED)
+        self.assert_prints(["2 5 7"], programs.RENAMED + examples_of("deploy.md")[0] + DEPLOYED)
 
     @release
     def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:

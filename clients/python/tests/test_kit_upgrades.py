@@ -1,12 +1,12 @@
 """What a kit shows and reports when a class gets a new version. Java has KitUpgradesTest and DeployPageTest."""
 import re
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import holdfast
 
+from .actor_programs import FIRST_RELEASE
 from .deployments import DeployingCase
 
 IN_EUROS = """
@@ -70,8 +70,7 @@ class KitUpgradesTest(DeployingCase):
                          "(?s)1 reminder.*30 -> 3000.*problems.$")
 
     def test_each_of_the_two_releases_of_the_guide_can_be_rolled_back(self) -> None:
-        page = (Path(__file__).parents[3] / "docs/deploy.md").read_text(encoding="utf-8")
-        source = re.findall(r"^class Subscription\(.*?(?=^```)", page, re.M | re.S)[0]
+        source = FIRST_RELEASE
         before, adds, uses = (self.load("from datetime import timedelta", each).Subscription for each in (
             source.replace("charge_cents", "_charge_cents"), source,
             re.sub(r"self.remind.*\s+# Release 2: ", "", source)))

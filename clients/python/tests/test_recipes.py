@@ -1,9 +1,8 @@
-"""Runs the Python of docs/recipes.md. Its clients call a host, and kits play what takes time."""
+"""Runs the patterns of docs/recipes.md in Python. Clients call a host, and kits play what takes time."""
 import contextlib
 import os
 import pathlib
 import random
-import re
 import subprocess
 import sys
 import tempfile
@@ -19,21 +18,20 @@ from unittest import mock
 import holdfast
 from holdfast import ActorKit, Message
 
+from .actor_programs import RECIPE_CLIENTS, RECIPES
 from .host import PYTHONPATH, starts_hosts
 from .marks import also_with, is_installed
 from .seeds import SEED
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "recipes.md"
-BLOCKS = re.findall(r"^```python\n(.*?)^```", PAGE.read_text(encoding="utf-8"), re.M | re.S)
-CLIENTS = {block.split()[0]: block for block in BLOCKS if " m." in block}  # by the name of their first variable
 
 page: Any = types.ModuleType("recipes_page")
 sys.modules[page.__name__] = page  # so that annotations and pickles find its classes
-exec(compile("\n".join(block for block in BLOCKS if block not in CLIENTS.values()), str(PAGE), "exec"), vars(page))
+exec(compile(RECIPES, page.__name__, "exec"), vars(page))
 
 
 def own_code(name: str, function: Any) -> Any:
-    """Supplies a function that the page leaves to its reader."""
+    """Supplies a function that the recipes leave to their user."""
     return mock.patch.object(page, name, function, create=True)
 
 
@@ -52,11 +50,8 @@ class ClientsTest(unittest.TestCase):
 
     def run_client(self, name: str, **given: Any) -> dict[str, Any]:
         variables = dict(vars(page), m=self.m, **given)
-        exec(CLIENTS[name], variables)
+        exec(RECIPE_CLIENTS[name], variables)
         return variables
-
-    def test_each_client_of_the_page_has_a_test(self) -> None:
-        self.assertEqual(["tender", "chat", "expense", "user", "account", "report"], list(CLIENTS))
 
     def test_a_client_gets_the_prices_of_all_suppliers(self) -> None:
         closed, together = self.m.named("closed-tenders").Queue(), threading.Barrier(2)

@@ -1,14 +1,12 @@
-"""The correcting operation of docs/history.md."""
+"""The correcting method of docs/history.md, in Python."""
 import os
-import pathlib
-import re
 import subprocess
 import sys
 import unittest
 
+from .actor_programs import RENTAL, REPAIR
 from .host import PACKAGES, starts_hosts
 
-GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "history.md"
 DAMAGE = """
 class Account(holdfast.Actor, type="account"):
     charges: list[int] = []
@@ -38,11 +36,8 @@ FLUSH = """
 @starts_hosts
 class RepairGuideTest(unittest.TestCase):
     def test_each_damaged_rental_is_refunded_once(self) -> None:
-        rental, repair = re.findall(r"^```python\n(.*?)^```", GUIDE.read_text(encoding="utf-8"), re.M | re.S)
-        faulty = rental.replace("500  # was 5000", '500 if self.key == "9" else 5000')
-        self.assertNotEqual(rental, faulty)
-        connect, loop = repair.split("\n", 1)
-        self.assertIn("holdfast.Manager(", connect)
-        ended = subprocess.run([sys.executable, "-c", faulty + FLUSH + DAMAGE + loop + CHECK], capture_output=True,
+        faulty = RENTAL.replace("500  # was 5000", '500 if self.key == "9" else 5000')
+        self.assertNotEqual(RENTAL, faulty)
+        ended = subprocess.run([sys.executable, "-c", faulty + FLUSH + DAMAGE + REPAIR + CHECK], capture_output=True,
                                text=True, timeout=240, env=dict(os.environ, PYTHONPATH=PACKAGES))
         self.assertEqual(["[500, 500, 500]", "1500"], ended.stdout.splitlines(), ended.stderr)

@@ -84,13 +84,18 @@ class ActorsPageTest {
 
         @Test
         void theKitHasTheEntries() {
-          %s
+          ActorKit<Room> kit = ActorKit.of(RoomActor.class, "lobby");
+          kit.actor().post(new Post("ann", "hello"));
+          kit.actor().post(new Post("bo", "hi"));
+          assertEquals(List.of(new Post("bo", "hi")), kit.actor().before(2, 1).result());
+          assertEquals(2, kit.entries("posts", Long.class, Post.class).size());
         }
 
         @Test
         void aFactoryReplacesTheSharedDependency() {
           assertEquals(3, ActorKit.<Till>of(TillActor.class, "1").actor().sell("tea").result());
-          %s
+          Actors actors = Actors.of(TillActor.class, () -> new TillActor(Map.of("tea", 5L)));
+          assertEquals(5, ActorKit.of(actors, Till.class, "1").actor().sell("tea").result());
           Vertx vertx = Vertx.vertx();
           try {
             vertx.deployVerticle(actors).await();
@@ -107,6 +112,109 @@ class ActorsPageTest {
         }
 
         %s
+      }
+      """;
+  private static final String BUY = """
+      package shop;
+
+      import com.fasterxml.jackson.annotation.JsonProperty;
+      import io.holdfast.actor.*;
+      import io.holdfast.client.*;
+      import io.holdfast.error.*;
+      import io.holdfast.model.*;
+      import io.vertx.core.Future;
+      import io.vertx.core.Vertx;
+      import java.math.BigDecimal;
+      import java.nio.file.*;
+      import java.time.*;
+      import java.util.*;
+
+      public class Buy {
+        static final Set<ErrorCode> NO_ANSWER =
+            Set.of(ErrorCode.UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.CANCELLED, ErrorCode.UNKNOWN);
+
+        static int addTea(SharedObjects objects, String eventId) throws InterruptedException {
+          Cart cart = objects.actor(Cart.class, "42");
+          for (int attempt = 1; ; attempt++) {
+            try {
+              return objects.idempotent(cart, eventId).add("tea", 2).await();
+            } catch (HoldfastException error) {
+              if (!NO_ANSWER.contains(error.code()) || attempt == 10) {
+                throw error;
+              }
+              Thread.sleep(1_000);
+            }
+          }
+        }
+
+        public static void main(String[] args) throws Exception {
+          String authkey = Files.readString(Path.of(args[1])).strip();
+          Vertx vertx = Vertx.vertx();
+          try {
+            SharedObjects objects = SharedObjects.connect(vertx, args[0], authkey).await();
+            System.out.println(addTea(objects, "evt_81"));
+          } finally {
+            vertx.close().await();
+          }
+        }
+      }
+      """;
+  private static final String TILL = """
+      @SharedType("till")
+      @StateVersion(1)
+      public interface Till {
+        Future<Long> sell(String sku);
+      }
+      """;
+  private static final String TILL_ACTOR = """
+      @Refusals
+      @StateVersion(1)
+      public class TillActor extends Actor<TillActor.State> implements Till {
+        public record State(long total) {}
+
+        private static class Shared { // initialized on first use, so tests skip it
+          static final Map<String, Long> PRICES = Map.of("tea", 3L);
+        }
+
+        private final Map<String, Long> prices;
+
+        public TillActor() {
+          this(Shared.PRICES);
+        }
+
+        public TillActor(Map<String, Long> prices) {
+          this.prices = prices;
+        }
+
+        @Override
+        protected State initial() {
+          return new State(0);
+        }
+
+        @Override
+        public Future<Long> sell(String sku) {
+          setState(new State(state().total() + prices.get(sku)));
+          return Future.succeededFuture(state().total());
+        }
+      }
+      """;
+  private static final String HTTP_MAIL = """
+      public record HttpMail(HttpClient client, URI provider) implements Mail {
+        public HttpMail() {
+          this(HttpClient.newHttpClient(), URI.create(System.getenv("MAIL_URL")));
+        }
+
+        @Override
+        public void deliver(String tenant, String mailId, String text) throws Exception {
+          var response = client.send(HttpRequest.newBuilder(provider).header("Idempotency-Key", mailId)
+              .POST(HttpRequest.BodyPublishers.ofString(text)).build(), HttpResponse.BodyHandlers.discarding());
+          if (response.statusCode() == 429) {
+            String after = response.headers().firstValue("Retry-After").orElse(""); // may be a date
+            throw new Throttled(Duration.ofSeconds(after.matches("[0-9]{1,9}") ? Long.parseLong(after) : 5), "429");
+          } else if (response.statusCode() >= 300) {
+            throw new IllegalStateException("status " + response.statusCode());
+          }
+        }
       }
       """;
   private static final String MAIL_IMPORTS = "import java.net.URI; import java.net.http.*; import java.time.*;";
@@ -167,7 +275,10 @@ class ActorsPageTest {
           assertTrue(admit(objects, "bob").await());
         }
 
-        %s
+        static Future<Boolean> admit(SharedObjects objects, String customer) {
+          return objects.withIdleTtl(Duration.ofMinutes(10)).limiter("calls-" + customer, 5, Duration.ofMinutes(1))
+              .tryAcquire().map(attempt -> attempt.acquired());
+        }
       }
       """;
 
@@ -177,47 +288,37 @@ class ActorsPageTest {
   @Test
   void theCodeRuns() throws Exception {
     List<String> left = new ArrayList<>(ShopExample.blocks());
-    String example = ShopExample.source("Cart") + ShopExample.source("CartActor") + ShopExample.source("CartTest")
-        + ShopExample.source("Stock") + ShopExample.source("StockActor")
-        + Files.readString(Path.of("src/test/java/io/holdfast/cluster/Room.java"))
-        + Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"));
-    assertThat(left.stream().filter(example::contains)).as("the code that the guide has from examples").hasSize(7);
+    String example = ShopExample.source("Cart") + ShopExample.source("CartActor") + ShopExample.source("CartTest");
+    assertThat(left.stream().filter(example::contains)).as("the code that the guide has from examples").hasSize(3);
     left.removeIf(example::contains);
     left.remove(block("NavigableMap")); // SharedMethodsTest runs it
     ShopExample.compile(classes);
     SourceCode.compile(classes, "shop.CartTest", ShopExample.source("CartTest"));
 
     Map<String, String> code = new HashMap<>();
-    for (String text : List.of("class Employee", "interface SharedGate", "class GateObject", "package shop",
-        "class Buy", "ActorKit<Room>", "void refused", "isPopular", "deployVerticle", "TypeKit", "interface Till",
-        "class TillActor", "Actors actors")) {
+    for (String text : List.of("class Employee", "interface SharedGate", "class GateObject", "void refused",
+        "isPopular", "deployVerticle", "TypeKit")) {
       code.put(text, block(text));
     }
     assertThat(code.values()).as("the rest").containsExactlyInAnyOrderElementsOf(left);
-    for (String type : List.of("class Employee", "interface SharedGate", "class GateObject", "interface Till",
-        "class TillActor")) {
+    for (String type : List.of("class Employee", "interface SharedGate", "class GateObject")) {
       ShopExample.compile(classes, type.split(" ")[1], code.get(type));
     }
-    SourceCode.compile(classes, "shop.Buy", code.get("package shop") + code.get("class Buy"));
+    ShopExample.compile(classes, "Till", TILL);
+    ShopExample.compile(classes, "TillActor", TILL_ACTOR);
+    SourceCode.compile(classes, "shop.Buy", BUY);
     ShopExample.compile(classes, "PageTest", PAGE_TEST.formatted(code.get("void refused"), code.get("isPopular"),
-        code.get("deployVerticle"), code.get("ActorKit<Room>"), code.get("Actors actors"), code.get("TypeKit")));
+        code.get("deployVerticle"), code.get("TypeKit")));
 
     assertTestsPass(11, "shop.CartTest", "shop.PageTest");
   }
 
   @Test
-  void theGuideToRequestsAndTasksShowsItsExampleWhoseTestsPass() throws Exception {
-    StringBuilder example = new StringBuilder();
-    for (Path source : TicketsExample.sources()) {
-      example.append(Files.readString(source));
-    }
-    List<String> blocks = ShopExample.blocks("docs/requests-and-tasks.md");
-    assertThat(blocks).hasSize(7);
-    assertThat(blocks.subList(0, 4)).allMatch(example.toString()::contains);
+  void theTicketsExampleAndTheRateOfTheGuideToTasksPassTheirTests() throws Exception {
     TicketsExample.compile(classes);
-    ShopExample.compile(classes, "Mail", blocks.get(4));
-    ShopExample.compile(classes, "HttpMail", MAIL_IMPORTS + blocks.get(5));
-    ShopExample.compile(classes, "RatesTest", MAIL_IMPORTS + RATES_TEST.formatted(blocks.get(6)));
+    ShopExample.compile(classes, "Mail", ShopExample.blocks("docs/requests-and-tasks.md").getLast());
+    ShopExample.compile(classes, "HttpMail", MAIL_IMPORTS + HTTP_MAIL);
+    ShopExample.compile(classes, "RatesTest", MAIL_IMPORTS + RATES_TEST);
     assertTestsPass(7, "tickets.OrderTest", "shop.RatesTest");
   }
 

@@ -20,13 +20,45 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The correcting operation of {@code docs/history.md}. */
+/** The correcting method of {@code docs/history.md}, in an actor. {@code KeyGuidesTest} has that of a key. */
 @Timeout(120)
 @LongTest
 class RepairPageTest {
   private static final String PAGE = "docs/history.md";
   private static final String GUIDE = """
-      %s
+      @SharedType("rental")
+      @StateVersion(1)
+      interface Rental {
+        record State(String customer, long cents) {}
+
+        Future<Void> start(String customer);
+        Future<Void> correctPrice();
+      }
+
+      @Refusals
+      @StateVersion(1)
+      class RentalActor extends Actor<Rental.State> implements Rental {
+        @Override
+        protected State initial() {
+          return new State("", 0);
+        }
+
+        @Override
+        public Future<Void> start(String customer) {
+          setState(new State(customer, key().equals("9") ? 500 : 5000));
+          send(Account.class, customer, Account::charge, state().cents());
+          return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<Void> correctPrice() {
+          if (state().cents() == 5000) {
+            setState(new State(state().customer(), 500));
+            send(Account.class, state().customer(), Account::charge, -4500L);
+          }
+          return Future.succeededFuture();
+        }
+      }
       @SharedType("account")
       interface Account {
         @Internal Future<Void> charge(long cents);
@@ -44,17 +76,16 @@ class RepairPageTest {
           vertx.deployVerticle(Actors.of(RentalActor.class, AccountActor.class)).await();
         }
         public static void correct(SharedObjects objects) {
-          %s
+          for (var found : objects.states(Rental.class, Rental.State.class).where("cents", 5000).toList().await()) {
+            objects.actor(Rental.class, found.key()).correctPrice().await();
+          }
         }
       }
       """;
 
   @Test
   void anOperationCorrectsWhatASafeRevertSkips(@TempDir Path classes, @TempDir Path directory) throws Exception {
-    List<String> blocks = ShopExample.blocks(PAGE);
-    assertThat(blocks).hasSize(2);
-    String faulty = blocks.get(0).replace("(customer, 500)", "(customer, key().equals(\"9\") ? 500 : 5000)");
-    ShopExample.compile(classes, "Guide", GUIDE.formatted(faulty, blocks.get(1)));
+    ShopExample.compile(classes, "Guide", GUIDE);
     Path files = directory.resolve("journal");
     HostOptions options = new HostOptions().setJournal(
         DiskJournal.open(new JournalOptions(files), DiskJournal.Surroundings.of(files, Runnable::run, no -> { })));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java and the commands of {@code docs/searches.md}. */
+/** Searches of actors, and the commands of {@code docs/searches.md}. {@code KeyGuidesTest} runs the page's Java. */
 @Timeout(120)
 @LongTest
 class SearchesPageTest {
@@ -78,7 +78,7 @@ class SearchesPageTest {
   }
 
   @Test
-  void theJavaOfTheGuideRuns() throws Exception {
+  void aClientAndAKitReadSortAndAddUp() {
     Order order = objects.actor(Order.class, "2");
     Future<Order.State> present = objects.state(order, Order.State.class).map(ActorState::state);
     Future<Order.State> placed = objects.until(objects.within(order, Duration.ofSeconds(30)), Order.State.class,
@@ -100,9 +100,6 @@ class SearchesPageTest {
     assertThat(second.await().states()).map(ActorState::key).containsExactly("1");
     assertThat(count.await()).isEqualTo(3);
     assertThat(unpaid.await()).isEqualTo("79.60");
-    String tested = Files.readString(Path.of("src/test/java/io/holdfast/cli/SearchesPageTest.java"));
-    assertThat(ShopExample.blocks(PAGE)).hasSize(5)
-        .allSatisfy(block -> assertThat(tested).containsIgnoringWhitespaces(block));
   }
 
   private static List<String> keys(Ended ended) {

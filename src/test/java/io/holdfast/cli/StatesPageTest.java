@@ -13,11 +13,11 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java code of the guide to states runs against a host. */
+/** A client reads, edits, follows and copies the states of actors. {@code KeyGuidesTest} does so for keys. */
 @LongTest
 class StatesPageTest {
   private static final Path ORDERS = Path.of("examples/orders-in-sql/orders");
-  /** Each numbered place takes a block of the guide. The first block, which is from the example, is not counted. */
+  /** Takes the consumer of {@code docs/states.md}. */
   private static final String GUIDE = """
       package orders;
       import static orders.Order.Status.*;
@@ -35,7 +35,19 @@ class StatesPageTest {
       import orders.Guide.Auction.Bid;
 
       public class Guide implements Callable<Void> {
-        %4$s
+        @SharedType("auction")
+        @ChangesTo("bid-changes")
+        public interface Auction {
+          record Bid(long amount, boolean accepted) {}
+
+          Future<Void> bid(String bidder, long amount);
+
+          @Operation(reads = true)
+          Future<Bid> bidOf(String bidder);
+
+          @Operation(reads = true)
+          Future<Long> highest();
+        }
 
         public static class AuctionActor extends Actor<AuctionActor.Lot> implements Auction {
           public record Lot(String title) {}
@@ -67,25 +79,32 @@ class StatesPageTest {
           objects.actor(Order.class, "42").place(new BigDecimal("120.00")).await();
           Auction auction = objects.actor(Auction.class, "7");
           auction.bid("ann", 5).await();
-          %1$s
+          Order order = objects.actor(Order.class, "42");
+          objects.state(order, Order.State.class).onSuccess(now -> show(now.state()));
           expect("status=PAYING, total=120.00");
           objects.states(Order.class, Order.State.class).where("status", PAYING).where("total", ">=", 100)
               .handler(found -> show(found.key() + ": " + found.state()));
           expect("42: State[status=PAYING");
-          %2$s
+          objects.mend(order, Order.State.class,
+              old -> new Order.State(CANCELLED, old.total(), old.placed()));
           objects.until(order, Order.State.class, s -> s.status() == CANCELLED).await(60, TimeUnit.SECONDS);
-          %3$s
+          Future<Order.State> outcome = objects.until(objects.within(order, Duration.ofSeconds(30)), Order.State.class,
+              s -> s.status() != PAYING);
+          objects.follow(order, Order.State.class).handler(now -> show(now.state()));
           assertEquals(CANCELLED, outcome.await().status());
           expect("status=CANCELLED");
-          %5$s
+          objects.entries("auction/7", "bids", String.class, Bid.class).from("a").before("n")
+              .handler(bid -> show(bid.key() + ": " + bid.value()));
           expect("ann: Bid[amount=5");
-          %6$s
+          Future<Bid> accepted = objects.until(auction, a -> a.bidOf("ann"), bid -> bid != null && bid.accepted());
+          AnswerStream<Long> prices = objects.follow(auction, Auction::highest).handler(price -> show(price));
           assertEquals(new Bid(5, true), accepted.await(60, TimeUnit.SECONDS));
           expect("5");
           StoredState item = objects.queue("bid-changes", StoredState.class).get(Wait.forever()).await();
-          %8$s
+          EntryChanges<String, Bid> bids = ActorState.of(item, Object.class).changed("bids", String.class, Bid.class);
+          bids.put().forEach(bid -> show(bid.key() + ": " + bid.value()));
           expect("ann: Bid[amount=5");
-          %7$s
+          %s
           expect("status=PAYING");
           expect("status=CANCELLED");
           return null;
@@ -95,14 +114,11 @@ class StatesPageTest {
 
   @Test
   void theJavaOfTheGuideRuns(@TempDir Path classes, @TempDir Path data) throws Exception {
-    List<String> blocks = ShopExample.blocks("docs/states.md");
-    assertThat(blocks).hasSize(9);
-    assertThat(Files.readString(ORDERS.resolve("Order.java"))).contains(blocks.get(0));
+    String consumer = ShopExample.blocks("docs/states.md").getLast();
     for (String name : List.of("Order", "OrderActor")) {
       SourceCode.compile(classes, "orders." + name, Files.readString(ORDERS.resolve(name + ".java")));
     }
-    SourceCode.compile(classes, "orders.Guide",
-        GUIDE.formatted(blocks.stream().skip(1).map(block -> block.replace("System.out.println", "show")).toArray()));
+    SourceCode.compile(classes, "orders.Guide", GUIDE.formatted(consumer));
 
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()});
         KeptHost kept = KeptHost.start(data)) {

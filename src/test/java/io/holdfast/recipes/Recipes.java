@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The classes of {@code docs/recipes.md}. {@link RecipesPageTest} fails if the page shows other code. */
+/** The patterns of {@code docs/recipes.md} as actors, for {@link RecipesPageTest}. */
 final class Recipes {
   private Recipes() {
   }

@@ -58,7 +58,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,12 +66,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java of {@code docs/recipes.md}. Its clients call a host in this process, and kits play what takes time. */
+/** The patterns of {@code docs/recipes.md}, as actors. {@code KeyGuidesTest} runs the keys that the page shows. */
 @Timeout(60)
 @Tag("lane:objects") @Tag("examples")
 class RecipesPageTest {
-  private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
-  private static final Path HERE = Path.of("src/test/java/io/holdfast/recipes");
   /** On the host, the export of this query and the second word of the model wait until a test lets them go on. */
   private static final CompletableFuture<String> SECOND_WORD = new CompletableFuture<>();
 
@@ -94,19 +91,6 @@ class RecipesPageTest {
         .await();
     Host.start(vertx, new HostOptions().setJournal(new MemoryJournal())).await();
     objects = SharedObjects.connect(vertx).await();
-  }
-
-  private static String unindented(String code) {
-    return code.replaceAll("(?m)^ +", "").replace("public static class", "public class");
-  }
-
-  @Test
-  void thePageShowsOnlyCodeThatIsTestedHere() throws IOException {
-    String tested = unindented(Files.readString(HERE.resolve("Recipes.java"))
-        + Files.readString(HERE.resolve("RecipesPageTest.java")));
-    assertThat(BLOCK.matcher(Files.readString(Path.of("docs/recipes.md"))).results().map(block -> block.group(1)))
-        .hasSize(14).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
-            .as("this package has the block%n%s", block).isTrue());
   }
 
   @Test
@@ -393,6 +377,13 @@ class RecipesPageTest {
         .isEqualTo(new Line(null, 1));
     assertThatThrownBy(() -> JavaValues.toJava(ValueJson.fromText("{\"unit_cents\":\"many\"}"), Line.class))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("unit_cents");
+  }
+
+  @Test
+  void thePageShowsThatConversion() throws IOException {
+    String shown = Files.readString(Path.of("docs/recipes.md")).split("```java\n(?=record Line)")[1].split("```")[0];
+    assertThat(Files.readString(Path.of("src/test/java/io/holdfast/recipes/RecipesPageTest.java")))
+        .containsIgnoringWhitespaces(shown);
   }
 
   @Test

@@ -92,6 +92,9 @@ class SeatKeysTest extends HostPerTest {
     }
 
     public void transfer(String to, long amount) {
+      if (amount <= 0 || amount > cents) {
+        throw new IllegalArgumentException("cannot pay " + amount);
+      }
       cents -= amount;
       self.request(Account.class, to, Account::credit, amount).orElse(Account::refund, amount);
     }
@@ -104,6 +107,9 @@ class SeatKeysTest extends HostPerTest {
     }
 
     private void refund(HoldfastException why, long amount) {
+      if (why.is(HoldfastException.Unknown.class)) {
+        throw new IllegalStateException("was it credited?");   // kept as failed, until a person decides
+      }
       cents += amount;
     }
   }
@@ -147,6 +153,20 @@ class SeatKeysTest extends HostPerTest {
             .mapToLong(key -> keys.read(Long.class, "account", key, "cents")).sum() == 100)
         .randomCalls(200, 1, List.of("ann", "bob"), Duration.ZERO, "account.transfer")
         .verify();
+  }
+
+  @Test
+  void aRefusedTransferComesBackButAnUnknownOneDoesNot() {
+    assertThat(DurableKit.ofKeys(vertx -> SharedVerticle.perKey("account", Account.class,
+            (key, self) -> new Account(self)))
+        .stub("account/away", call -> {
+          throw new HoldfastException.Unknown("it was discarded");
+        })
+        .call("account", "ann", "open", 100)
+        .call("account", "ann", "transfer", "bob", 10)
+        .call("account", "ann", "transfer", "away", 30)
+        .check("only the refused amount is back", keys -> keys.read(Long.class, "account", "ann", "cents") == 70)
+        .verify()).anyMatch(warning -> warning.contains("was it credited?"));
   }
 
   @Test
