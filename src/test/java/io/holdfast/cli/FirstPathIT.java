@@ -98,6 +98,23 @@ class FirstPathIT {
   }
 
   @Test
+  void theBankSurvivesAKillAndItsNodeCompiles() throws Exception {
+    save(work, read("docs/cluster.md"));
+    assertThat(follow(work, read("docs/objects.md") + read("docs/durable-objects.md"))).isEqualTo(13);
+    assertThat(work.resolve("Node.class")).exists();
+  }
+
+  @Test
+  void theSeatsKeepTheirTimerThroughAKill() throws Exception {
+    Path example = Path.of("examples/seats");
+    for (Path file : Directories.walk(example).filter(each -> each.toString().endsWith(".java")).toList()) {
+      Files.writeString(work.resolve(file.getFileName()), atFreePorts(Files.readString(file)));
+    }
+    String setUp = read("docs/objects.md").split("\n## Deploy")[0];
+    assertThat(follow(work, setUp + Files.readString(example.resolve("README.md")))).isEqualTo(5);
+  }
+
+  @Test
   void theJavaFormsOfTheManagerCompile() throws Exception {
     String page = read("docs/objects.md");
     save(work, page);
