@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.DoNotRetry;
+import io.holdfast.actor.Index;
 import io.holdfast.actor.Self;
 import io.holdfast.actor.TaskContext;
 import io.holdfast.client.ActorPage;
@@ -14,11 +15,10 @@ import io.holdfast.client.ActorState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.HostPerTest;
-import io.holdfast.model.Index;
+import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.testing.DurableKit;
-import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -142,10 +142,12 @@ class KeyGuidesTest extends HostPerTest {
       self.task(Assistant.class, Assistant::answer, question);
     }
 
+    @Internal
     void begin() {
       text = "";
     }
 
+    @Internal
     void append(String part) {
       text += part;
     }
@@ -338,7 +340,7 @@ class KeyGuidesTest extends HostPerTest {
   }
 
   @Test
-  void anOrderIsReadAwaitedEditedAndFollowed() {
+  void anOrderIsReadAwaitedAndFollowed() {
     deployOrders();
     await(objects.call("order/42", "place", "ann", BigDecimal.TEN));
     record State(String status, String customer, BigDecimal total, Instant placed) {}
@@ -346,12 +348,10 @@ class KeyGuidesTest extends HostPerTest {
     State state = objects.state("order/42", State.class).await().state();
     State outcome = objects.until("order/42", State.class, now -> !now.status().equals("paying")).await();
     objects.follow("order/42", State.class).handler(now -> show(now.state()));
-    objects.mend("order/42", State.class, old -> new State("cancelled", old.customer(), old.total(), old.placed()))
-        .await();
 
     assertThat(state.customer()).isEqualTo("ann");
     assertThat(outcome.status()).isEqualTo("paid");
-    until("the edit", () -> shown.contains(new State("cancelled", "ann", BigDecimal.TEN, state.placed())));
+    until("the state", () -> shown.contains(outcome));
   }
 
   @Test
@@ -363,7 +363,9 @@ class KeyGuidesTest extends HostPerTest {
     }
     await(objects.call("rental/7", "correct_price"));
     await(objects.call("rental/7", "correct_price"));
-    for (var found : objects.states("rental/", Map.class).where("cents", 5000).toList().await()) {
+    record Price(long cents) {}
+
+    for (var found : objects.states("rental/", Price.class).where("cents", 5000).toList().await()) {
       objects.call(found.stored().actor(), "correct_price").await();
     }
 
@@ -374,24 +376,22 @@ class KeyGuidesTest extends HostPerTest {
   @ParameterizedTest
   @ValueSource(strings = {"failing", "silent"})
   void aTenderClosesOnceWithThePricesThatItHas(String other) {
-    List<List<Object>> closed = new ArrayList<>();
+    List<ObjectCall> closed = new ArrayList<>();
     DurableKit.ofKeys(vertx -> SharedVerticle.perKey("tender", Tender.class, (key, self) -> new Tender(self))
             .withTasks(Suppliers.class, supplier -> switch (supplier) {
               case "failing" -> Future.failedFuture(new DoNotRetry("sold out"));
               case "silent" -> Future.failedFuture("try again");
               default -> Future.succeededFuture(7L);
             }))
-        .stub("closed-tenders", call -> closed.add(List.copyOf(call.args())))
+        .stub("closed-tenders", closed::add)
         .call("tender", "42", "open", Set.of("acme", other))
         .advance(Duration.ofSeconds(19))
         .check("only a silent supplier delays it", keys -> closed.isEmpty() == other.equals("silent"))
         .advance(Duration.ofHours(1))
-        .check("it has closed once", keys -> {
-          boolean isRight = closed.equals(List.of(List.of(Value.from(Map.of("acme", 7L)))));
-          closed.clear(); // the kit runs the steps again
-          return isRight;
-        })
         .verify();
+
+    assertThat(closed).as("one message in each of the kit's runs").hasSize(3)
+        .containsOnly(ObjectCall.of("closed-tenders", "put", Map.of("acme", 7L)));
   }
 
   @Test
