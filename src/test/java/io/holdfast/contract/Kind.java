@@ -29,7 +29,8 @@ sealed interface Kind {
   /** An argument or an entry of this kind. The page's notation says what is left out. */
   default String textOf(String name) {
     String text = name.endsWith("?") && this instanceof OrNull optional ? optional.kind().text() : text();
-    return text.equals("value") ? name : name + ": " + text;
+    return text.equals("value") || text.equals(name) || text.equals("integer") && name.matches(".*_ms\\??") ? name
+        : name + ": " + text;
   }
 
   /** As {@code clients/types.json} has it: text, or an object with one entry. */
@@ -70,7 +71,7 @@ sealed interface Kind {
   record ListOf(Kind item) implements Kind {
     @Override
     public String text() {
-      return item.text().equals("value") ? "list" : "list of " + item.text();
+      return item.text().equals("value") ? "list" : "list[" + item.text() + "]";
     }
 
     @Override
@@ -88,7 +89,7 @@ sealed interface Kind {
   record OrNull(Kind kind) implements Kind {
     @Override
     public String text() {
-      return kind.text().equals("value") ? "value" : kind.text() + " or null";
+      return kind.text().equals("value") ? "value" : kind.text() + "|null";
     }
 
     @Override
@@ -106,7 +107,7 @@ sealed interface Kind {
   record OneText(List<String> texts) implements Kind {
     @Override
     public String text() {
-      return texts.stream().map(text -> "\"" + text + "\"").collect(Collectors.joining(" or "));
+      return texts.stream().map(text -> "\"" + text + "\"").collect(Collectors.joining("|"));
     }
 
     @Override
@@ -144,7 +145,7 @@ sealed interface Kind {
   record AnyOf(List<Kind> kinds) implements Kind {
     @Override
     public String text() {
-      return kinds.stream().map(Kind::text).collect(Collectors.joining(" or "));
+      return kinds.stream().map(Kind::text).collect(Collectors.joining("|"));
     }
 
     @Override

@@ -15,6 +15,8 @@ class SettingsDocumentsTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Path CONF = Path.of("conf/holdfast.json");
   private static final Path PAGE = Path.of("docs/settings.md");
+  private static final List<String> EVIDENT =
+      List.of("text", "text or null", "true or false", "a list of texts", "HOST:PORT or off", "text or json");
 
   @Test
   void theInstalledConfigurationChangesNothing() {
@@ -46,33 +48,30 @@ class SettingsDocumentsTest {
     StringBuilder page = new StringBuilder("""
         # Settings
 
-        `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. List only
-        the settings that you change. A dot in a key stands for a nested object: `limits.objects` is
-        `{"limits": {"objects": …}}`. Relative paths start at the working directory, and `~/` is the home directory.
-        The file may contain comments and trailing commas. All numbers are integers.
-
+        `holdfast serve --config FILE` reads a JSON file, such as `conf/holdfast.json`, which may have comments and
+        trailing commas. A dot in a key stands for a nested object: `limits.objects` is `{"limits": {"objects": …}}`.
+        Relative paths start at the working directory, and `~/` is the home directory.
         [Command-line options](commands.md#serve) override the environment (`HOLDFAST_AUTHKEY`), which overrides the
-        file.
+        file. A wrong key or value stops the start with code 2; `--check` only checks the file.
 
-        If the file has an unknown key, a duplicate key or a wrong value, the host exits with code 2. For each error,
-        it prints the key and what is allowed. `holdfast serve --check --config FILE` checks the file without starting
-        a host. A setting that has been removed stops the start, and the host names its replacement.
+        Every listener notices within about 30 s that a client's machine is gone. This time cannot be set.
 
-        Every listener notices within about 30 s that a client's machine has lost its power or its network. This
-        time cannot be set. `limits.bridge.idleMs` also detects programs that hang.
+        Each key is followed by its default, and a number by its range. A listener's address is `HOST:PORT`, with port 0
+        for any free port, or `off`.
 
-        | key | takes | default | meaning |
-        |---|---|---|---|
         """);
     for (Setting setting : Setting.values()) {
-      page.append(String.join(" | ", List.of("| `" + setting.key() + "`", takes(setting),
-          "`" + MAPPER.writeValueAsString(setting.absent()) + "`", setting.meaning() + " |")))
-          .append('\n');
+      page.append("- **`%s`** `%s`%s: %s\n".formatted(setting.key(), MAPPER.writeValueAsString(setting.absent()),
+          takes(setting), setting.meaning().replace(": HOST:PORT, with port 0 for any free port, or off", "")));
     }
     return page.append("\n<!-- written by SettingsDocumentsTest from the table in Setting.java -->\n").toString();
   }
 
+  /** Nothing, if the default, the meaning or the introduction shows it. */
   private static String takes(Setting setting) {
-    return (setting.kind().allowed().replace("a whole number from ", "") + " " + setting.kind().unit()).strip();
+    String allowed = setting.kind().allowed();
+    return EVIDENT.contains(allowed) ? ""
+        : " (" + (allowed.replace("a whole number from ", "").replaceAll("(\\d) to (\\d)", "$1–$2") + " "
+            + setting.kind().unit()).strip() + ")";
   }
 }
