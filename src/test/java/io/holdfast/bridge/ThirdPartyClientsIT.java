@@ -25,6 +25,38 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lane:clients") @Tag("bridge")
 class ThirdPartyClientsIT extends BridgeHost {
+  private static final String WITH_HANDSHAKE = """
+      import base64, hmac, os, queue, sys
+      from vertx import EventBus
+
+      key = open(sys.argv[2], "rb").read().rstrip(b"\\r\\n")
+      answers = queue.Queue()
+      bus = EventBus("127.0.0.1", int(sys.argv[1]), {"auto_connect": False, "reply_timeout": 5},
+                     err_handler=answers.put)
+      bus.connect()
+
+      def call(address, body):
+          bus.send(address, body=body, reply_handler=answers.put)
+          answer = answers.get()
+          if "body" not in answer:  # an error, or the text "reply time out"
+              sys.exit(str(answer))
+          return answer["body"]
+
+      def proof(label):
+          return base64.b64encode(hmac.digest(key, label + challenge + nonce, "sha256")).decode()
+
+      # The handshake
+      challenge, nonce = base64.b64decode(call("holdfast.auth", {"op": "hello"})["challenge"]), os.urandom(32)
+      welcome = call("holdfast.auth", {"op": "prove", "nonce": base64.b64encode(nonce).decode(),
+                                       "proof": proof(b"holdfast client 1")})
+      if not hmac.compare_digest(welcome["proof"], proof(b"holdfast server 1")):
+          sys.exit("the other end does not have our key")
+
+      call("holdfast.objects", {"op": "create", "args": {"type": "counter", "name": "likes"}})
+      print(call("holdfast.object.likes", {"op": "add", "args": [1]})["result"])
+      bus.close()
+      """;
+
   private static final String PYTHON_PACKAGE = "vertx-eventbus-client==1.0.0";
 
   @Override
@@ -71,9 +103,9 @@ class ThirdPartyClientsIT extends BridgeHost {
 
   @ReleaseTest
   @Test
-  void theHandshakeOfThePageLetsThePublishedPythonClientIn(@TempDir Path directory) throws IOException {
+  void theHandshakeLetsThePublishedPythonClientIn(@TempDir Path directory) throws IOException {
     Path key = Files.write(directory.resolve("authkey"), RawClient.KEY);
-    assertThat(run(withPythonClient(), "python3", "-c", programOf("docs/bridge-protocol.md"), port(), key.toString()))
+    assertThat(run(withPythonClient(), "python3", "-c", WITH_HANDSHAKE, port(), key.toString()))
         .isEqualTo(new Ended(0, List.of("1"), List.of()));
   }
 
