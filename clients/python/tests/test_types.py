@@ -142,6 +142,7 @@ GIVEN = {
     "recipes": "import holdfast, pathlib, typing\nm = holdfast.Manager()\nwrite_file: typing.Callable[[str], str]\n"
                "fetch_price: typing.Callable[[str], int]\nmodel: typing.Any\nshow: typing.Any\n"
                "directory: pathlib.Path\n",
+    "searches": "import holdfast, typing\nm = holdfast.Manager()\nOrder: typing.Any\n",
     "tracing": "import holdfast, typing\njobs = holdfast.Manager().Queue()\n"
                "tracer: typing.Any\npropagate: typing.Any\npaint: typing.Any\n",
 }

@@ -100,6 +100,15 @@ class PageLinksTest {
   }
 
   @Test
+  void theManualStaysShort() throws IOException {
+    long words = 0;
+    for (Path page : pages()) {
+      words += page.startsWith(MANUAL) || page.equals(README) ? Files.readString(page).strip().split("\\s+").length : 0;
+    }
+    assertThat(words).isLessThanOrEqualTo(120_000);
+  }
+
+  @Test
   void thePagesAndHeadingsThatMessagesAndCommentsNameExist() throws IOException {
     List<String> broken = new ArrayList<>();
     int headings = 0;

@@ -142,7 +142,6 @@ class ActorsPageTest {
               if (!NO_ANSWER.contains(error.code()) || attempt == 10) {
                 throw error;
               }
-              Thread.sleep(1_000);
             }
           }
         }

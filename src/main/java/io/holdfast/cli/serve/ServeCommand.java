@@ -66,8 +66,7 @@ public final class ServeCommand implements CliCommand {
 
   @Option(names = "--http", paramLabel = "HOST:PORT",
       description = "Serve the dashboard, metrics and health here (default 127.0.0.1:7872); port 0 and off as above. "
-          + "Beyond "
-          + "this machine it needs TLS or a proxy.")
+          + "Beyond this machine it needs TLS or a proxy.")
   private String http;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",
