@@ -56,7 +56,8 @@ public final class ActorState<S> {
   }
 
   /**
-   * The state in the version that its class here means, as {@code docs/deploy.md} says; null unless it {@link #exists}.
+   * The state in the version that its class here means, as {@code docs/reference/class-versions.md} says; null unless
+   * it {@link #exists}.
    *
    * @throws Failed if it does not fit the class. {@link #stored} has it in any case
    */

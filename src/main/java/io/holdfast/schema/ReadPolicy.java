@@ -20,8 +20,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads values that another version of a class may have written, and decides whether a {@link Misfit} declines, warns
- * or passes; {@code docs/deploy.md} has the rule as a table. To decline, it throws an {@link IllegalArgumentException}
- * with the path and the cure. Whoever makes objects of the result checks the types.
+ * or passes; {@code docs/reference/class-versions.md} has the rule as a table. To decline, it throws an
+ * {@link IllegalArgumentException} with the path and the cure. Whoever makes objects of the result checks the types.
  *
  * <p>Before version 1.0, a class could be lenient, and run on values that lacked a field. What it has stored must open.
  * So a stored value that may be of such a class is read with a warning, unless that is surely wrong.
