@@ -1,4 +1,4 @@
-# Alerts for Holdfast hosts. Add the file to rule_files in prometheus.yml; docs/running.md says what to do about each.
+# Alerts for Holdfast hosts. Add the file to rule_files in prometheus.yml; docs/running.md has further advice.
 groups:
   - name: holdfast
     rules:
