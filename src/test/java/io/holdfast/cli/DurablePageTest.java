@@ -26,6 +26,7 @@ class DurablePageTest {
       import static org.junit.jupiter.api.Assertions.*;
       import io.holdfast.client.SharedObjects;
       import io.holdfast.error.HoldfastException;
+      import io.holdfast.host.SharedVerticle;
       import io.holdfast.server.HostVerticle;
       import io.vertx.core.*;
       import java.nio.file.Path;
@@ -65,9 +66,53 @@ class DurablePageTest {
           });
         }
 
+        @Test
+        void aPaymentOutlastsAnOutageOfItsAccounts(@TempDir Path data) {
+          withBank(data, objects -> {
+            objects.actor(Bank.AccountView.class, "ann").open(1000).await();
+            objects.actor(Bank.AccountView.class, "joe").open(0).await();
+          });
+          Vertx vertx = Vertx.vertx();
+          var made = new java.util.concurrent.atomic.AtomicInteger();
+          try {
+            vertx.deployVerticle(HostVerticle.voter(data, 1)).await();
+            SharedObjects objects = SharedObjects.connect(vertx).await();
+            vertx.deployVerticle(SharedVerticle.perKey("payment", Payment.class, (key, self) -> {
+              made.incrementAndGet();
+              return new Payment(self, objects);
+            })).await();
+            PaymentView payment = objects.existing(PaymentView.class, "payment/1");
+            payment.schedule("ann", "joe", 10, 0).await();
+            int before = made.get(); // a call that fails ends its instance
+            io.holdfast.kit.Await.until("the first attempt", () -> !payment.status().await().equals("waiting")
+                || made.get() > before);
+            vertx.deployVerticle(SharedVerticle.perKey("account", Account.class, key -> new Account(objects))).await();
+            assertEquals("paid", outcome(payment));
+            assertEquals(10, objects.actor(Bank.AccountView.class, "joe").balance().await());
+          } finally {
+            vertx.close().await();
+          }
+        }
+
+        @Test
+        void aRepeatedTransferTakesEffectOnce(@TempDir Path data) {
+          withBank(data, objects -> {
+            Bank.AccountView ann = objects.actor(Bank.AccountView.class, "ann");
+            ann.open(1000).await();
+            objects.actor(Bank.AccountView.class, "joe").open(0).await();
+            objects.idempotent(ann, "id").transfer("joe", 100).await();
+            assertEquals(900, objects.idempotent(ann, "id").transfer("joe", 100).await());
+            assertEquals(900, ann.balance().await());
+          });
+        }
+
         static String pay(SharedObjects objects, String name, String to) {
           PaymentView payment = objects.existing(PaymentView.class, name);
           payment.schedule("ann", to, 10, 0).await();
+          return outcome(payment);
+        }
+
+        static String outcome(PaymentView payment) {
           io.holdfast.kit.Await.until("the reminder has run", () -> !payment.status().await().equals("waiting"));
           return payment.status().await();
         }
@@ -90,7 +135,7 @@ class DurablePageTest {
           .selectors(selectClass(classes.loadClass("Claims"))).build(), results);
     }
     assertThat(results.getSummary().getFailures()).extracting(failure -> failure.getException()).isEmpty();
-    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(2);
+    assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(4);
   }
 
   @Test
