@@ -19,6 +19,7 @@ import io.holdfast.model.RecordShape;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.call.Inspections;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
@@ -51,6 +52,10 @@ final class Calls {
   static final String FLOOR = "Holdfast-Floor";
   private static final String TIMEOUT = "timeout";
   static final String OVERLOAD = "overload";
+  /** The call fails if another object has taken the name since the client saw this incarnation. */
+  static final String INCARNATION = "incarnation";
+  /** See {@link Inspections}. */
+  static final String INSPECT = "inspect";
   private static final RecordShape SUMMARY = new RecordShape(ObjectSummary.class);
 
   private final Host host;
@@ -85,8 +90,8 @@ final class Calls {
     ClassApi api = apis.here(object);
     boolean isTyped = api.schema() != null; // then a caller cannot ask for tags to see more
     boolean isShown = isTyped || object.isEmpty() && ObjectPaths.isPlain(request);
-    CallData data = new CallData(CallTarget.of(object), operation, CommonNames.inDoubt(operation, arguments),
-        isShown ? ShownResults.wantedBy(caller) : caller,
+    CallData data = new CallData(target(request, object), operation, CommonNames.inDoubt(operation, arguments),
+        isShown ? ShownResults.wantedBy(caller) : TypedBodies.flag(request, INSPECT) ? Inspections.by(caller) : caller,
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(header -> allLines(request, header)),
         IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
@@ -99,6 +104,11 @@ final class Calls {
     known.makes(call);
     host.router().call(call, known.who());
     return call;
+  }
+
+  private static CallTarget target(RoutingContext request, String object) {
+    String text = request.queryParams().get(INCARNATION);
+    return text == null || object.isEmpty() ? CallTarget.of(object) : new CallTarget(object, number(INCARNATION, text));
   }
 
   /**
@@ -142,7 +152,11 @@ final class Calls {
   void post(RoutingContext request) {
     String object = request.pathParam("name");
     String operation = request.pathParam("operation");
-    requireQuery(request, OVERLOAD, TypedBodies.CONVERT);
+    if (object == null) {
+      requireQuery(request, OVERLOAD, TypedBodies.CONVERT);
+    } else {
+      requireQuery(request, OVERLOAD, TypedBodies.CONVERT, INCARNATION, INSPECT);
+    }
     if (object == null && TypedBodies.MENDS.contains(operation)) {
       typed.mend(request, operation);
     } else if (operation.equals(BatchRun.OF_ONE)) {

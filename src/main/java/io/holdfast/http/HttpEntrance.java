@@ -242,6 +242,7 @@ public final class HttpEntrance {
     routes.getWithRegex(ObjectPaths.ACTOR + "entries").handler(ObjectPaths::actor).handler(states::entries);
     routes.get("/api/openapi.json").handler(this::describe);
     withBody(() -> routes.post("/api/summaries")).handler(calls::summarize);
+    withBody(() -> routes.post("/api/permitted")).handler(PermittedCalls::answer);
     withBody(() -> routes.post("/api/host/:operation")).handler(calls::post);
     withBody(() -> routes.post("/api/objects/:name/:operation")).handler(calls::post);
     withBody(() -> routes.postWithRegex(ObjectPaths.OBJECT + "/" + ObjectPaths.OPERATION))

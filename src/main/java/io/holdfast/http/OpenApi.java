@@ -43,7 +43,13 @@ final class OpenApi {
       .put("description", "You have the answers of all calls below this number.")
       .put("schema", new JsonObject().put("type", "integer").put("minimum", 1));
   private static final JsonObject CONVERT = new JsonObject().put("name", "convert").put("in", "query")
-      .put("description", "Reads the arguments of an actor as what a person has typed, by their declared types.")
+      .put("description", "Reads the arguments as what a person has typed, by the types that a user's class declares.")
+      .put("schema", new JsonObject().put("type", "boolean"));
+  private static final JsonObject INCARNATION = new JsonObject().put("name", Calls.INCARNATION).put("in", "query")
+      .put("description", "The call fails with ObjectGone unless the object still has this incarnation.")
+      .put("schema", new JsonObject().put("type", "integer"));
+  private static final JsonObject INSPECT = new JsonObject().put("name", Calls.INSPECT).put("in", "query")
+      .put("description", "A call that only reads does not count as a use of the object, nor delay its expiry.")
       .put("schema", new JsonObject().put("type", "boolean"));
   static final JsonObject TIMEOUT = new JsonObject().put("name", "timeout").put("in", "query")
       .put("description", "How long the call may wait, in milliseconds; at most 60000, which is the default.")
@@ -68,7 +74,11 @@ final class OpenApi {
     page.read("/api/overview", "overview");
     page.read("/api/clients", "clients");
     page.read("/api/objects", "list");
-    page.summaries();
+    JsonObject texts = JsonObject.of("type", "array", "items", text());
+    page.post("/api/summaries", "The kind, nodes, size and number of calls of these objects.",
+        JsonObject.of("names", texts));
+    page.post("/api/permitted", "For each name, which of these operations you may call.",
+        JsonObject.of("names", texts, "operations", texts, "type", text()));
     page.read("/api/states", "actor_states");
     page.read("/api/states/{actor}/entries", "actor_entries");
     page.state("/api/states/{name}", "application/json", "The last committed state of an actor.");
@@ -81,7 +91,8 @@ final class OpenApi {
     ObjectOperations.MODEL.operations().forEach(common ->
         owners.put(common.name(), List.of(ObjectOperations.MODEL)));
     owners.forEach((operation, having) -> page.call("/api/objects/{name}/" + operation, operation, having,
-        new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR).add(CONVERT)));
+        new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR).add(CONVERT).add(INCARNATION)
+            .add(INSPECT)));
     JsonObject document = new JsonObject().put("openapi", "3.1.0")
         .put("info", new JsonObject().put("title", "Holdfast").put("version", HttpEntrance.version())
             .put("description", "Calls on shared objects. docs/http.md says how to sign in."))
@@ -108,12 +119,10 @@ final class OpenApi {
         .put("parameters", parameters).put("responses", responses(schema(resultType(operation))))));
   }
 
-  private void summaries() {
-    JsonObject names = JsonObject.of("type", "object", "properties",
-        JsonObject.of("names", JsonObject.of("type", "array", "items", text())));
-    paths.put("/api/summaries", JsonObject.of("post", JsonObject.of(
-        "summary", "The kind, nodes, size and number of calls of these objects.",
-        "requestBody", JsonObject.of("content", JsonObject.of("application/json", JsonObject.of("schema", names))),
+  private void post(String path, String summary, JsonObject properties) {
+    JsonObject body = JsonObject.of("type", "object", "properties", properties);
+    paths.put(path, JsonObject.of("post", JsonObject.of("summary", summary,
+        "requestBody", JsonObject.of("content", JsonObject.of("application/json", JsonObject.of("schema", body))),
         "responses", responses(JsonObject.of("type", "object")))));
   }
 

@@ -1,11 +1,13 @@
 package io.holdfast.http;
 
 import io.holdfast.api.ClassApi;
+import io.holdfast.bridge.Handshake;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.object.transaction.BatchRun;
@@ -15,6 +17,7 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.schema.forms.UntaggedJson;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
@@ -30,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads the bodies of requests for actors by the schemas of their classes. Decimals always keep their digits. With
@@ -86,7 +90,10 @@ record TypedBodies(Host host, Calls calls) {
     }
     ClassSchema schema = host.schemaOf(object).orElse(null);
     CallSchema declared = schema == null ? null : schema.call(operation);
-    if (declared == null) {
+    if (declared == null && converts(request)) {
+      callPlainObject(request, object, operation);
+      return true;
+    } else if (declared == null) {
       return false;
     }
     ExactJson json = new ExactJson();
@@ -94,6 +101,28 @@ record TypedBodies(Host host, Calls calls) {
     answer(request, input, calls.call(request, object, operation,
         typed(Calls.arguments(Requests.body(request), json::noting), declared, input).forOverload(overload(request))));
     return true;
+  }
+
+  /**
+   * Reads what a person has typed by the parameters of a plain class's method. So an enum may be spelled as in the
+   * object's fields. Arguments of other objects stay as they are.
+   */
+  private void callPlainObject(RoutingContext request, String object, String operation) {
+    SignedIn known = request.get(HttpEntrance.SIGNED_IN);
+    ExactJson json = new ExactJson();
+    Arguments given = Calls.arguments(Requests.body(request), json::noting).forOverload(overload(request));
+    Decoder input = Decoder.ofPerson(json, null);
+    calls.call(request, "", "find", Arguments.positional(Value.of(object))).answer()
+        .map(found -> Handshake.text((DictValue) found, "type"))
+        .compose(type -> OwnThreads.HOST.run(request.vertx(), () -> ofPlainMethod(host.operationsOf(object, type)
+            .filter(model -> known.mayCall(object, type, operation, reads(model, operation))).stream(),
+            operation, given)))
+        .otherwise(CallSchema.UNTYPED) // the call says what is wrong, if its user may know
+        .map(declared -> {
+          answer(request, input, calls.call(request, object, operation,
+              typed(given, declared, input).forOverload(given.overload())));
+          return null;
+        }).onFailure(request::fail);
   }
 
   /**
@@ -166,9 +195,14 @@ record TypedBodies(Host host, Calls calls) {
 
   /** An overloaded method of a key has no schema, but its decimals must keep their digits, too. */
   private CallSchema ofPlainMethod(String actor, String operation, Arguments given) {
+    return ofPlainMethod(host.actorTypes().stream().filter(model -> model.name().equals(ActorNames.type(actor))),
+        operation, given);
+  }
+
+  private static CallSchema ofPlainMethod(Stream<TypeModel> types, String operation, Arguments given) {
     try {
-      return host.actorTypes().stream().filter(model -> model.name().equals(ActorNames.type(actor)))
-          .map(model -> model.overloadOf(model.operation(operation), given)).filter(method -> method.plain() != null)
+      return types.map(model -> model.overloadOf(model.operation(operation), given))
+          .filter(method -> method.plain() != null)
           .map(method -> new CallSchema(method.versions().parameters(), Type.ANYTHING, List.of())).findFirst()
           .orElse(CallSchema.UNTYPED);
     } catch (HoldfastException noSuchMethod) { // the call says so, if its user may know
@@ -190,8 +224,11 @@ record TypedBodies(Host host, Calls calls) {
   }
 
   private boolean reads(String actor, String operation) {
-    return host.operationsOf(actor, ActorNames.type(actor)).map(model -> model.find(operation))
-        .filter(OperationModel::reads).isPresent();
+    return host.operationsOf(actor, ActorNames.type(actor)).filter(model -> reads(model, operation)).isPresent();
+  }
+
+  private static boolean reads(TypeModel model, String operation) {
+    return model.find(operation) instanceof OperationModel found && found.reads();
   }
 
   /** Makes one of {@link #MENDS}. A whole state or entry is converted if the arguments have names. */

@@ -23,6 +23,11 @@ public final class Failures {
   private Failures() {
   }
 
+  /** The text of an error for a sentence that already says "failed". Other codes add something, so they stay. */
+  public static String afterFailed(String error) {
+    return error.replaceFirst("^Failed: ", "");
+  }
+
   /** An error of Holdfast stays as it is, and so does one that another exception only wraps. */
   public static HoldfastException of(Throwable thrown) {
     Throwable failure = thrown;

@@ -23,6 +23,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.CallSpan;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.model.call.Inspections;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.reference.ReferenceNames;
 import io.holdfast.object.instance.PlainObject;
@@ -40,6 +41,7 @@ import io.holdfast.object.session.UsingSessions;
 import io.holdfast.object.transaction.AnswerStore;
 import io.holdfast.object.transaction.BatchRun;
 import io.holdfast.object.transaction.InnerCall;
+import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -367,7 +369,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
-      used();
+      if (!Inspections.include(call, own)) {
+        used();
+      }
       return live.type.model().overloadOf(own, call.arguments());
     }
     CommonNames.requireUnmistaken(live.type.model(), call.data());
@@ -671,8 +675,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return ownCalls;
   }
 
-  long itemCount() {
-    return live.itemCount();
+  /** Of a queue, what its operation {@code size} returns. Its quota also counts leases, delays and dead letters. */
+  long size() {
+    return object.use() instanceof Use.Queue queue ? queue.items() : live.itemCount();
   }
 
   /** The number of its last fact. */

@@ -383,9 +383,9 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
     return ask(() -> runtime.ask(runtime::eraseRemoved).compose(begun -> begun));
   }
 
-  /** See {@link SharedObject#itemCount}. Callable from any thread. */
-  public Future<Long> itemCount() {
-    return ask(() -> Future.succeededFuture(runtime.itemCount()));
+  /** The number of its items, as people count them. Callable from any thread. */
+  public Future<Long> size() {
+    return ask(() -> Future.succeededFuture(runtime.size()));
   }
 
   /** About how many bytes of heap its items take, up to so many. Callable from any thread. */

@@ -12,7 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param stored whether a journal keeps it
  * @param nodes the ids of the nodes that run it; only a type can have several
  * @param bytes of its state as JSON, if the host measures that
- * @param items the items of a built-in type, or the keys of a type
+ * @param items the items of a built-in type, or the keys of a type. Of a queue, only the items that wait
  * @param calls of its class's methods since it came to its node; empty for a single key, whose calls nobody counts
  * @param moved its text continues "it came here"; empty if it was made where it is
  */

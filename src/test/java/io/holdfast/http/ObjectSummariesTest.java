@@ -109,6 +109,26 @@ class ObjectSummariesTest extends HttpHost {
   }
 
   @Test
+  void onlyAReadCanBeAnInspection() {
+    await(host().create("counter", "visits", DictValue.of()));
+    program().call("/api/objects/visits/get?inspect=true", "[]");
+    assertThat(summary("visits").getInteger("calls")).isZero();
+    program().call("/api/objects/visits/set?inspect=true", "[1]");
+    program().call("/api/objects/visits/get", "[]");
+    assertThat(summary("visits").getInteger("calls")).isEqualTo(2);
+  }
+
+  @Test
+  void aQuestionAboutPermissionsIsShort() {
+    List<String> many = Collections.nCopies(40, "book");
+    assertThat(List.of("", "[]", "{\"names\":[]}", "{\"names\":[1],\"operations\":[]}",
+        "{\"names\":[],\"operations\":[],\"type\":1}", JsonObject.of("names", many, "operations", many).encode(),
+        JsonObject.of("names", List.of("x".repeat(256)), "operations", List.of()).encode()))
+        .map(body -> program().post("/api/permitted", body).error()).containsOnly("BadArguments");
+    assertThat(stranger().post("/api/permitted", "{}").status()).isEqualTo(401);
+  }
+
+  @Test
   void aDescriptionSaysWhoseListenersItHas() {
     Listening desk = objects.existing(Listening.class, "desk");
     await(desk.listen(() -> { }));

@@ -13,6 +13,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.marks.AbsentIfEmpty;
+import io.holdfast.object.Failures;
 import io.holdfast.types.pool.ActorReply;
 import io.holdfast.value.Value;
 import java.util.Optional;
@@ -58,7 +59,8 @@ public record Refusal(ObjectCall call, boolean toActor, Optional<String> reminde
   /** The same after {@code refused} has thrown something else than it was given. */
   public Refusal then(HoldfastException thrown) {
     return new Refusal(call, toActor, reminder, repeats,
-        error + ". Then its refused() failed: " + ActorFact.shown(thrown), (stack + "\n" + stackOf(thrown)).strip());
+        error + ". Then its refused() failed: " + Failures.afterFailed(ActorFact.shown(thrown)),
+        (stack + "\n" + stackOf(thrown)).strip());
   }
 
   /** A reminder that fails again and again is kept once, with a count. */
@@ -70,7 +72,8 @@ public record Refusal(ObjectCall call, boolean toActor, Optional<String> reminde
   }
 
   public String sentence(String actor) {
-    return "'" + actor + "' has called " + call.object() + "." + call.op() + ", which failed: " + error;
+    return "'" + actor + "' has called " + call.object() + "." + call.op() + ", which failed: "
+        + Failures.afterFailed(error);
   }
 
   // ---------------------------------------------------------------- for code in workers

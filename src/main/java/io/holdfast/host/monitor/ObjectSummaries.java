@@ -107,7 +107,7 @@ public final class ObjectSummaries {
         : entry.isStandIn() ? HostedAs.IN_WORKER
         : entry.lasts ? HostedAs.DURABLE : HostedAs.IN_MEMORY;
     Future<Long> items = object == null || object.runtime().isOfPlainClass() ? Future.succeededFuture()
-        : object.itemCount().otherwiseEmpty();
+        : object.size().otherwiseEmpty();
     return clock.atMost(LONGEST_COUNT_MS, items).map(counted -> new ObjectSummary(entry.name, made.type(), kind,
         entry.lasts, List.of(directory.nodeId()),
         Optional.ofNullable(standing).map(its -> (long) its.stateBytes()).filter(bytes -> bytes > 0),

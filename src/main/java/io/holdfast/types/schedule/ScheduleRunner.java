@@ -10,6 +10,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
+import io.holdfast.object.Failures;
 import io.holdfast.object.loop.WallClockWatch;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.types.SharedSchedule.Missed;
@@ -296,8 +297,8 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
 
   private void end(Running call, Optional<String> error) {
     commit(new Ended(call.number(), error));
-    error.ifPresent(why -> reportFailed("runs", "The job '" + call.name() + "' failed: " + why
-        + ". Mend its target, or plan the job anew."));
+    error.ifPresent(why -> reportFailed("runs", "The job '" + call.name() + "' failed: "
+        + Failures.afterFailed(why) + ". Mend its target, or plan the job anew."));
   }
 
   private static String shown(Throwable failure) {
