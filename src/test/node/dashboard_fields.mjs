@@ -10,9 +10,9 @@ const { contentsReader } = await dashboardModule('object-pages.js');
 const { compact, parse } = await dashboardModule('exact.js');
 const { ownFields } = await dashboardModule('own-fields.js');
 const { kindOf, lacksJournal, sizeOf, summariesOf, withRate } = await dashboardModule('summaries.js');
-const { call, get } = await dashboardModule('host.js');
+const { callOn, get } = await dashboardModule('host.js');
 
-const { listeners_of: [{ client }] } = await call('yard', '$describe');
+const { listeners_of: [{ client }] } = await callOn(await get('api/objects/yard'), '$describe');
 const view = (state) => ownFields(state, (id) => (id === client ? 'bill\u202eing' : 'a stranger'));
 const { rows } = await contentsReader(await get('api/objects/yard'), new Set(['facts']), Infinity, view)(0);
 assert.deepEqual(Object.fromEntries(rows.map(({ label, value }) => [label, compact(value)])), {
@@ -36,7 +36,7 @@ const rowOf = (one) => [kindOf(one), lacksJournal(one), sizeOf(one).replace(/\d+
 assert.deepEqual([...summaries.values()].map(rowOf),
   [['durable', true, 'bytes'], ['in memory', false, '45 items'], ['in memory', false, '45 items'],
     ['actor', true, '250 keys'], ['in memory', false, '']]);
-assert.deepEqual([1023, 1536, 5 << 20].map((bytes) => sizeOf({ bytes })), ['1023 bytes', '1.5 KiB', '5 MiB']);
+assert.deepEqual([1023, 1536, 5 << 20].map((bytes) => sizeOf({ bytes })), ['1 KiB', '1.5 KiB', '5 MiB']);
 
 const count = (calls, atMs, node = 'a') => ({ calls, atMs, nodes: [node] });
 assert.deepEqual([count(30, 2000), count(5, 2000), count(30, 2000, 'b')].map((now) => withRate(now, count(10, 0)).rate),

@@ -12,7 +12,7 @@ globalThis.fetch = (address, options) => {
 const { CONTAINERS, contentsReader, objectsAfter } = await dashboardModule('object-pages.js');
 const { readable } = await dashboardModule('exact.js');
 const { mayCall } = await dashboardModule('words.js');
-const { call, get, post } = await dashboardModule('host.js');
+const { callOn, get, post } = await dashboardModule('host.js');
 
 /** @returns {Promise<object[]>} the rows of all pages */
 async function allRows(read, start) {
@@ -44,7 +44,7 @@ for (const type of CONTAINERS.keys()) {
 assert.match(mayCall((await get('api/objects/counter')).operations),
   /^You may call all of its 4 operations, and \d+ operations that every object has$/);
 
-await call('till', 'add', ['19.90']);
+await callOn(await get('api/objects/till'), 'add', ['19.90']);
 assert.deepEqual(await contents('till'), ['total 19.90', 'is_empty() false']);
 assert.deepEqual(await contents('till', () => false), []);
 assert.deepEqual(await contents('numbers'), ['size() 3', '0 1', '1 5', '2 0']);
@@ -53,7 +53,8 @@ assert.deepEqual(await contents('sorted'), [...numbers.map((n) => `${n} ${n}.50`
 const { signatures } = (await get('api/objects/numbers')).operations.find(({ name }) => name === 'remove');
 assert.deepEqual(signatures.map(({ types }) => types).sort(), ['Object', 'int']);
 await post('api/objects/numbers/remove?overload=Object', [1]);
-assert.equal(await call('numbers', 'get', [0]), 5, 'the item 1 is gone, not the item at that index');
+assert.equal(await callOn(await get('api/objects/numbers'), 'get', [0]), 5,
+  'the item 1 is gone, not the item at that index');
 
 requests.length = 0;
 const names = (await allRows((after) => objectsAfter(after, []), '')).map(({ name }) => name);

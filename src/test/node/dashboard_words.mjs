@@ -3,10 +3,13 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dashboardModule } from './dashboard_module.mjs';
 
-const { counted, mayCall } = await dashboardModule('words.js');
+const { byteSize, counted, mayCall } = await dashboardModule('words.js');
 
 assert.deepEqual([0, 1, 1200].map((count) => counted(count, 'caller waits', 'callers wait')),
   ['0 callers wait', '1 caller waits', '1,200 callers wait']);
+
+assert.deepEqual([1, 999, 1000, 1536, 1_023_400, 1_024_000, 1_048_575, 5 * 2 ** 30].map(byteSize),
+  ['1 byte', '999 bytes', '1 KiB', '1.5 KiB', '999 KiB', '1 MiB', '1 MiB', '5 GiB']);
 
 const own = (...permitted) => permitted.map((may) => ({ may, common: false }));
 const common = (...permitted) => permitted.map((may) => ({ may, common: true }));

@@ -83,7 +83,7 @@ class ActorsPageIT {
     browser.await(".actors tbody", "2,000");
     assertThat(browser.texts(".actors tbody tr .name")).containsExactly("stock", "cart");
     browser.find(".actors a").click();
-    browser.await("section:last-child header", "the first 50");
+    browser.await(".found header", "50, and more");
     assertThat(browser.texts("a[href^='#object/']")).hasSize(50);
     browser.find("a[href='#object/stock%2F0']").click();
     browser.await(".panel .messages", "None waits");
@@ -118,7 +118,7 @@ class ActorsPageIT {
   @Test
   void aFailureIsTextAndFitsOnAPhone() throws IOException {
     await(objects.actor(Cart.class, "x".repeat(200)).tell("stock/tea", "<img src=x>\u202e", Value.of(1), 1));
-    browser.awaitHeading("Messages or reminders of actors have failed");
+    browser.awaitHeading("Messages or reminders have failed");
     assertThat(browser.text(".headline p")).isEqualTo("Everything else moves.");
     assertThat(browser.text(".since")).matches("\\d+ s ago\\s+actors failed");
     for (String part : List.of(".reasons", ".actors .remark")) {

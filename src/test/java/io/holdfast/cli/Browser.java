@@ -94,7 +94,7 @@ final class Browser implements AutoCloseable {
       driver.get(address);
       driver.manage().timeouts().scriptTimeout(Duration.ofSeconds(5));
       try {
-        await("h1", "");
+        driver.executeAsyncScript(AWAIT, "h1", "");
         return;
       } catch (ScriptTimeoutException e) {
         if (loads == MOST_LOADS) {
@@ -112,16 +112,20 @@ final class Browser implements AutoCloseable {
 
   /** Waits until the first element that matches contains a text. @return all of its text */
   String await(String selector, String text) {
-    return (String) driver.executeAsyncScript(AWAIT, selector, text);
+    try {
+      return (String) driver.executeAsyncScript(AWAIT, selector, text);
+    } catch (ScriptTimeoutException e) {
+      throw new AssertionError("'" + selector + "' does not say '" + text + "'. The page says:\n" + text("body"), e);
+    }
   }
 
-  /** As above, with a better message than that of a timeout. */
   String awaitHeading(String text) {
-    try {
-      return await("h1", text);
-    } catch (ScriptTimeoutException e) {
-      throw new AssertionError("the page does not say '" + text + "', but:\n" + text("body"), e);
-    }
+    return await("h1", text);
+  }
+
+  /** Waits until no element matches. */
+  void awaitNo(String selector) {
+    await("body:not(:has(" + selector + "))", "");
   }
 
   String text(String selector) {
@@ -149,6 +153,15 @@ final class Browser implements AutoCloseable {
 
   WebElement find(String selector) {
     return driver.findElement(By.cssSelector(selector));
+  }
+
+  /** Waits until a list has the option, and chooses it. */
+  void choose(String list, String option) {
+    await(list, option);
+    run("""
+        const select = document.querySelector(arguments[0]);
+        [...select.options].find(option => option.text === arguments[1]).selected = true;
+        select.dispatchEvent(new Event('change'));""", list, option);
   }
 
   /** Types on the keyboard, wherever the focus is. */

@@ -128,8 +128,8 @@ class DashboardClusterTest {
     }
   }
 
-  @Test
-  void onVotersAnObjectMovesWithItsListeners() throws IOException {
+  /** Returns the number of the leader. */
+  private int startVoters() throws IOException {
     Path secret = Files.writeString(directory.resolve("secret"), "the secret of this cluster");
     for (int node = 0; node < 3; node++) {
       start(node, JsonObject.of("data", "data" + node, "cluster", JsonObject.of("address", addresses.get(node),
@@ -141,6 +141,43 @@ class DashboardClusterTest {
     int leader = addresses.indexOf(await(first.host().clusterStatus()).hosts().stream().filter(ClusterHost::owner)
         .findAny().orElseThrow().address());
     await(first.close());
+    return leader;
+  }
+
+  @Test
+  void anOpenPageContinuesWhenTheLeaderIsLost() throws IOException {
+    int leader = startVoters();
+    int other = (leader + 1) % 3;
+    use(other);
+    SharedObjects shop = connect(other, "operator");
+    await(shop.queue("mails").size());
+    for (String mail : List.of("first mail", "second mail")) {
+      await(shop.call("mails", "put", mail));
+      await(shop.call("mails", "set_aside"));
+    }
+
+    try (Browser browser = signedIn(other)) {
+      browser.run("location.hash = '#find/o'");
+      browser.await(".found", "orders");
+      browser.run("location.hash = '#object/mails'");
+      browser.await(".dead-letters", "second mail");
+
+      nodes.get(leader).kill();
+      browser.await(".hosting", "from " + addresses.get(leader));
+      await(shop.call("cart/o%27hara", "add", "tea"));
+      browser.await(".found", "cart/o'hara");
+      browser.button("Retry").click();
+      browser.await(".question", "second mail");
+      browser.find(".question .yes").click();
+      browser.await(".dead-letters h3", "1");
+      assertThat(await(shop.queue("mails", String.class).peek())).isEqualTo("second mail");
+      assertThat(browser.has(".sign-in, .trouble")).isFalse();
+    }
+  }
+
+  @Test
+  void onVotersAnObjectMovesWithItsListeners() throws IOException {
+    int leader = startVoters();
     int other = (leader + 1) % 3;
     use(other);
 

@@ -232,7 +232,7 @@ class DashboardObjectsTest {
       browser.open(address() + "#object/till");
       browser.await(".contents", "total");
       browser.await(".panel", "durability");
-      assertThat(browser.texts(".calling select option")).contains("is_empty").doesNotContain("add", "get_all");
+      assertThat(browser.texts(".calling option:enabled")).contains("is_empty").doesNotContain("add", "get_all");
     }
   }
 
@@ -261,11 +261,7 @@ class DashboardObjectsTest {
   }
 
   private static void call(Browser browser, String choice, String... words) {
-    browser.await(".calling select", choice);
-    browser.run("""
-        const select = document.querySelector('.calling select');
-        [...select.options].find(option => option.text === arguments[0]).selected = true;
-        select.dispatchEvent(new Event('change'));""", choice);
+    browser.choose(".calling select", choice);
     for (int i = 0; i < words.length; i++) {
       browser.await("#parameter-" + i, "");
       browser.find("#parameter-" + i).sendKeys(words[i]);

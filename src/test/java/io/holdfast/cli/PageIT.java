@@ -229,8 +229,8 @@ class PageIT {
         await(objects.call("letters", "put", "poison"));
         await(objects.call("letters", "set_aside"));
       }
-      browser.await("a.queue[href='#object/letters'] .note", "dead letters");
-      assertThat(browser.text("a.queue[href='#object/letters'] .depth")).isEqualTo("2");
+      browser.await("a.queue[href='#object/letters'] .note", "2 dead letters");
+      assertThat(browser.text("a.queue[href='#object/letters'] .depth")).isEqualTo("0");
     } finally {
       await(objects.call("letters", "drop")); // clearing a queue keeps its dead letters, which are shown as stuck
     }

@@ -266,17 +266,17 @@ class StatesPageIT {
     await(objects.actor(Bill.class, "f199").note(MARKUP + " and more"));
     browser.open(address + "#find/bill%2F");
     browser.await(".search", "");
-    search("count>=140 and total=12.5", "50 actors, and perhaps more");
-    press("Next", ".search header", "10 actors");
+    search("count>=140 and total=12.5", "50 matches, and perhaps more");
+    press("Next matches", ".search header", "10 matches");
     assertFitsEverywhere("search");
     assertThat(browser.texts(".search th button")).contains("count↕", "due↕").noneMatch(name -> name.contains("more"));
     sortByCount("ascending", "bill/f140");
     sortByCount("descending", "bill/f199");
-    assertThat(browser.text(".search header")).contains("50 actors, and more", "states read without an index");
-    press("Next", ".search tbody tr:first-child", "bill/f149");
+    assertThat(browser.text(".search header")).contains("50 matches, and more", "states read without an index");
+    press("Next matches", ".search tbody tr:first-child", "bill/f149");
     assertFitsEverywhere("sorted");
     search("cont=1", "has no component 'cont'");
-    search("note=\"" + MARKUP + " and more\"", "1 actor");
+    search("note=\"" + MARKUP + " and more\"", "1 match");
     browser.find(".search td a").click();
     browser.await(".state dl", "count199");
   }
@@ -288,7 +288,7 @@ class StatesPageIT {
     browser.open(address + "#find/bill%2Furl");
     browser.await(".search", "");
     String conditions = "count in [1, 3] and note!=\"a&b+#?%\"";
-    search(conditions, "2 actors");
+    search(conditions, "2 matches");
     sortByCount("ascending", "bill/url1");
     sortByCount("descending", "bill/url3");
     browser.find(".search td a").click();

@@ -1,14 +1,14 @@
-/** Actors by type. There may be millions, so no part of this is about a single one. */
+/** Actors, and the keys of `SharedVerticle.perKey`, by type. There may be millions, so none is shown by itself. */
 import { failedAddress } from './failed.js';
 import { COLUMNS } from './labels.js';
 import { html } from './preact.js';
-import { Name, plain } from './names.js';
+import { Name, findAddress, told, toldFailure } from './names.js';
 import { counted, duration, number } from './words.js';
 
 const NOTABLE_MS = 1000; // a younger message is simply on its way
 
 function Note({ label, event: { text } }) {
-  return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
+  return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${told(text)}</bdi></td></tr>`;
 }
 
 function Tasks({ use }) {
@@ -18,7 +18,8 @@ function Tasks({ use }) {
       ${' '}${number(waiting)} waiting, ${number(retrying)} retrying,${' '}
       ${limited > 0 && `${number(limited)} rate-limited, `}
       <span class=${failed && retrying ? 'alarm' : ''}>${counted(failed, 'failed attempt', 'failed attempts')}</span>
-      ${error && html`<br />Latest failure, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
+      ${error && html`<br />Latest failure, ${duration(error.ago_ms)} ago:${' '}
+        <bdi>${toldFailure(error.text)}</bdi>`}</td></tr>`;
 }
 
 function versionsOf(type, { version, downgraded, other_states: states, other_entries: entries }) {
@@ -26,7 +27,7 @@ function versionsOf(type, { version, downgraded, other_states: states, other_ent
   const advice = downgraded ? ` '${command} --to ${version}' converts them.`
     : ` '${command}' converts those of earlier versions; for a later version, deploy its class.`;
   return `It stores version ${version}${downgraded ? ` until its class is rolled back, or until '${command}'` : ''}. `
-    + `States of another version: ${number(states)}; actors with such entries: ${number(entries)}.`
+    + `States of another version: ${number(states)}; keys with such entries: ${number(entries)}.`
     + (states + entries > 0 ? advice : '');
 }
 
@@ -38,7 +39,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, ke
   return html`
     <tbody>
       <tr>
-        <td class="main"><a href=${`#find/${encodeURIComponent(`${type}/`)}`}><${Name} text=${type} /></a></td>
+        <td class="main"><a href=${findAddress(`${type}/`)}><${Name} text=${type} /></a></td>
         <td class="number">${number(actors)}</td>
         <td class="number">${number(loaded)}</td>
         <td class="number">${number(onDisk)}</td>
@@ -59,9 +60,9 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, ke
 export function Actors({ overview: { actors } }) {
   return actors.length > 0 && html`
     <section class="actors">
-      <header><h2>Actors</h2><span class="soft">by type, with their messages and tasks</span></header>
+      <header><h2>Actors and keys</h2><span class="soft">by type, with their messages and tasks</span></header>
       <table>
-        <thead><tr><th>${COLUMNS.actor_type}</th>${[COLUMNS.actors, COLUMNS.loaded, COLUMNS.paged_out,
+        <thead><tr><th>Type</th>${[COLUMNS.count, COLUMNS.loaded, COLUMNS.paged_out,
           COLUMNS.waiting, COLUMNS.failed].map(title => html`<th class="number">${title}</th>`)}</tr></thead>
         ${actors.map(use => html`<${Type} key=${use.type} use=${use} />`)}
       </table>

@@ -2,16 +2,14 @@
  * The address says what the page shows, so people can send it to each other: #object/NAME, #client/ID, #find/TEXT,
  * #failed/ACTORS. A search of states adds a query: #find/TEXT?where=CONDITIONS&order=PATH.
  */
+import { unescaped } from './keys.js';
+import { findAddress } from './names.js';
 import { useEffect, useState } from './preact.js';
 
 function current() {
   const [, kind, name, query] = /^#(find)\/(.*?)\?(where=.*)$/s.exec(location.hash)
     ?? /^#(object|client|find|failed)\/(.*)$/s.exec(location.hash) ?? [null, 'overview', ''];
-  try {
-    return { kind, name: decodeURIComponent(name), query };
-  } catch {
-    return { kind: 'overview', name: '' }; // not an address that this page made
-  }
+  return { kind, name: unescaped(name), query };
 }
 
 export function useAddress() {
@@ -26,5 +24,5 @@ export function useAddress() {
 
 /** Shows the overview, or what begins with a text, without a new entry in the browser's history for each letter. */
 export function lookFor(kind, text, query) {
-  location.replace(kind === 'find' ? `#find/${encodeURIComponent(text)}${query ? `?${query}` : ''}` : '#');
+  location.replace(kind === 'find' ? `${findAddress(text)}${query ? `?${query}` : ''}` : '#');
 }

@@ -1,11 +1,11 @@
 /** The form that calls an operation of an actor or another object. */
-import { Ask } from './act.js';
-import { compact, cut, parse, readable } from './exact.js';
+import { Act, Ask, Missing } from './act.js';
+import { compact, parse, readable } from './exact.js';
 import { actorAddress, callAddress, exactly } from './host.js';
-import { Name, ObjectName, plain } from './names.js';
+import { Long } from './long.js';
+import { Name, ObjectName, Problem, plain } from './names.js';
+import { needing } from './permitted.js';
 import { html, useContext, useState } from './preact.js';
-
-const LONGEST = 4000; // characters that are shown of arguments and results
 
 /** @returns {import('./exact.js').Tree} or null if the text is no JSON */
 function jsonIn(text) {
@@ -70,11 +70,18 @@ function Parameter({ parameter: { name, expects, required, default: absent, choi
     </div>`;
 }
 
-/** @param {{name: string, operations: object[], isActor: boolean}} _ the operations that this user may call */
-export function Calling({ name, operations, isActor }) {
+const Choice = ({ choice: { label }, isChosen, permit: { may, needs } }) => html`
+  <option selected=${isChosen} disabled=${may === false}>
+    ${may === false ? `${label} (needs the permission ${needs})` : label}</option>`;
+
+/** @param {{object: object, operations: object[], may: ?Set<string>, isActor: boolean}} _ */
+export function Calling({ object, operations, may, isActor }) {
+  const { name } = object;
   const choices = operations.flatMap(choicesOf);
   const ask = useContext(Ask);
-  const [chosen, setChosen] = useState(choices[0]);
+  const [label, setLabel] = useState(null);
+  const chosen = choices.find(one => one.label === label) ?? choices.find(one => may?.has(one.name)) ?? choices[0];
+  const submit = { verb: 'Call', ...needing(may, chosen.name) };
   const [words, setWords] = useState(new Map());
   const [text, setText] = useState('');
   const [wantsJson, setWantsJson] = useState(false);
@@ -84,7 +91,7 @@ export function Calling({ name, operations, isActor }) {
   const call = given => {
     // Fields take the plain JSON that their hints describe. Whole arguments may have tags, and so any value.
     const address = isActor ? actorAddress(name, chosen.name, { convert: true, tagged: asJson })
-      : `${callAddress(name, chosen.name)}?${new URLSearchParams(chosen.query)}`;
+      : callAddress(object, chosen.name, { ...chosen.query, convert: !object.built_in });
     const run = () => exactly('POST', address,
       compact(given)).then(answer => setOutcome({ result: readable(parse(answer).get('result') ?? 'null') }), error => {
       throw error.status || chosen.reads ? error
@@ -96,7 +103,7 @@ export function Calling({ name, operations, isActor }) {
       ask({
         verb: 'Call',
         question: html`Call <${Name} text=${chosen.name} /> of <${ObjectName} name=${name} />?`,
-        effects: [html`<span class="json">${cut(readable(given), LONGEST)}</span>`,
+        effects: [html`<span class="json"><${Long} text=${readable(given)} /></span>`,
           isActor ? 'It may change the state, and send messages.' : 'It may change the object.'],
         run,
         done: html`<${Name} text=${chosen.name} /> has run.`,
@@ -113,7 +120,7 @@ export function Calling({ name, operations, isActor }) {
     }
   };
   const onChange = ({ target }) => {
-    setChosen(choices[target.selectedIndex]);
+    setLabel(choices[target.selectedIndex].label);
     setWords(new Map());
     setOutcome({});
   };
@@ -122,11 +129,13 @@ export function Calling({ name, operations, isActor }) {
     <form class="calling" onSubmit=${onSubmit}>
       <div class="fields">
         <select aria-label="Operation" onChange=${onChange}>
-          ${choices.map(({ label }) => html`<option>${label}</option>`)}</select>
+          ${choices.map(one => html`<${Choice} key=${one.label} choice=${one} isChosen=${one === chosen}
+            permit=${needing(may, one.name)} />`)}</select>
         ${chosen.typed && html`<label class="soft"><input type="checkbox" checked=${wantsJson}
           onChange=${({ target }) => setWantsJson(target.checked)} /> as JSON</label>`}
-        <button class="act">Call</button>
+        <${Act} action=${submit} onClick=${null} />
       </div>
+      <${Missing} actions=${[submit]} />
       <p class="soft">${plain([chosen.doc, ...hints].join(' '))}</p>
       ${asJson ? html`
         <input aria-label="Arguments as JSON" spellcheck=${false} value=${text}
@@ -136,7 +145,7 @@ export function Calling({ name, operations, isActor }) {
           <${Parameter} key=${parameter.name} parameter=${parameter} index=${index}
             word=${words.get(parameter.name) ?? ''}
             onWord=${word => setWords(before => new Map(before).set(parameter.name, word))} />`)}</div>`}
-      ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
-      <output class="json">${result && `Result: ${cut(result, LONGEST)}`}</output>
+      <${Problem} text=${problem} />
+      <output class="json">${result && html`Result: <${Long} text=${result} />`}</output>
     </form>`;
 }

@@ -1,13 +1,13 @@
 /** What is in a dict, a list or an object of a user's class, a page at a time. */
-import { cut, readable } from './exact.js';
-import { plain } from './names.js';
+import { readable } from './exact.js';
+import { Long } from './long.js';
+import { Problem, plain, told } from './names.js';
 import { CONTAINERS, contentsReader } from './object-pages.js';
 import { ownFields } from './own-fields.js';
 import { usePages } from './paging.js';
 import { html, useState } from './preact.js';
 
 const LONGEST_LABEL = 200;
-const LONGEST_VALUE = 4000;
 const NOTHING_TO_READ = 'Nothing can be shown without a call that might change this object. The dashboard shows the '
   + 'fields of a durable object or a StateForm if you have the permission facts. It also shows the methods that you '
   + 'may call and that are marked with reading() or @Operation(reads = true).';
@@ -30,15 +30,15 @@ function Rows({ object, may, about, time, nameOf }) {
   };
   const listening = (about?.listeners_of ?? []).map(({ client }) => nameOf(client));
   const { rows, problem, isFirst, buttons } = usePages(contentsReader(object, may, about?.length, view), 0,
-    [about?.facts ?? time, showsStored, ...listening].join());
+    { version: [about?.facts ?? time, showsStored, ...listening].join() });
   return html`
-    ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
+    <${Problem} text=${problem} />
     ${rows?.length === 0 && html`
       <p class="soft">${!isFirst ? 'There is no more.' : object.built_in ? 'It is empty.' : NOTHING_TO_READ}</p>`}
     ${rows?.length > 0 && html`<dl>${rows.map(row => html`
-      <dt class="json">${cut(plain(row.label), LONGEST_LABEL)}</dt>
+      <dt class="json"><${Long} text=${plain(row.label)} most=${LONGEST_LABEL} /></dt>
       <dd class=${row.problem ? 'soft' : 'json'}>
-        ${cut(row.problem ? plain(row.problem) : readable(row.value), LONGEST_VALUE)}</dd>`)}</dl>`}
+        <${Long} text=${row.problem ? told(row.problem) : readable(row.value)} /></dd>`)}</dl>`}
     ${hasFields && html`<${StoredForm} isOn=${showsStored} onChange=${setShowsStored} />`}
     ${buttons}`;
 }

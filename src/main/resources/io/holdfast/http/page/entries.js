@@ -1,13 +1,13 @@
 /** The entries of one actor, a page at a time. */
-import { cut, parse, readable } from './exact.js';
+import { useAnswer } from './asking.js';
+import { parse, readable } from './exact.js';
 import { actorAddress, exactly } from './host.js';
-import { plain } from './names.js';
-import { useAnswer } from './paging.js';
+import { Long } from './long.js';
+import { Problem, plain } from './names.js';
 import { html, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 20;
-const LONGEST_VALUE = 4000;
 
 /** As the host takes it in an address. A number never becomes one of JavaScript. */
 const keyText = key => typeof key === 'string' && key.startsWith('"') ? JSON.parse(key) : readable(key);
@@ -59,10 +59,10 @@ function Pages({ actor, name, number }) {
       <button class="act" onClick=${() => setPlace({ reverse: !reverse })}>
         ${reverse ? 'Lowest key first' : 'Highest key first'}</button>
     </div>
-    ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
+    <${Problem} text=${problem} />
     ${rows?.length === 0 && html`<p class="soft" role="status">No entry comes after that key.</p>`}
     ${rows?.length > 0 && html`<dl>${rows.map(({ key, value }) => html`
-      <dt class="json">${readable(key)}</dt><dd class="json">${cut(readable(value), LONGEST_VALUE)}</dd>`)}</dl>`}`;
+      <dt class="json">${readable(key)}</dt><dd class="json"><${Long} text=${readable(value)} /></dd>`)}</dl>`}`;
 }
 
 /** @param {{actor: string, sizes: Map<string, string>, number: string}} _ as the actor's state has them */

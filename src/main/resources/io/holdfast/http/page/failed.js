@@ -3,13 +3,17 @@ import { Act, Acts } from './act.js';
 import { Dialog } from './dialog.js';
 import { readableLine } from './exact.js';
 import { callHost } from './host.js';
-import { Name, ObjectName, objectAddress, plain } from './names.js';
-import { html, useEffect, useRef, useState } from './preact.js';
+import { Long } from './long.js';
+import { Name, ObjectName, Problem, objectAddress, plain, shownName, toldFailure } from './names.js';
+import { usePages } from './paging.js';
+import { needing, usePermitted } from './permitted.js';
+import { html } from './preact.js';
 import { counted, duration } from './words.js';
 
 const PAGE = 20;
 const LONGEST_PAGE = 1000;
 const LONGEST_ARGUMENTS = 2000;
+const [RETRY, DISCARD] = ['retry_messages', 'discard_messages'];
 
 /**
  * @param {string} actors TYPE/, or the name of one
@@ -52,90 +56,80 @@ async function forAll(actors, operation) {
     [latest, after] = [names.at(-1) ?? latest, next];
   }
   if (problems.length) {
-    const count = counted(problems.length, 'actor', 'actors');
+    const count = counted(problems.length, 'key', 'keys');
     throw new Error(`It failed for ${count}, and is done for any others: ${problems[0].message}`);
   }
 }
 
 /**
- * The permissions go by the actor, so the host is left to refuse.
- *
  * @param {string} suffix of the verbs
  * @param {object} subject
  * @param {function(string): Promise} run gets the operation
  * @param {string} discarded what is discarded
+ * @param {?Set<string>} may
  * @returns {object[]}
  */
-function mends(suffix, subject, run, discarded) {
+function mends(suffix, subject, run, discarded, may) {
   return [{
     verb: `Retry${suffix}`,
     question: html`Retry ${subject}?`,
-    effects: ['What has failed is sent again, behind the later messages of its actor. What waits is tried now.'],
-    run: () => run('retry_messages'),
+    effects: ['What has failed is sent again, behind the later messages of its sender. What waits is tried now.'],
+    run: () => run(RETRY),
     done: html`Retried ${subject}.`,
-    may: true,
+    ...needing(may, RETRY),
   }, {
     verb: `Discard${suffix}`,
     question: html`Discard ${subject}?`,
     effects: [`${discarded} This cannot be undone.`],
-    run: () => run('discard_messages'),
+    run: () => run(DISCARD),
     done: html`Discarded ${subject}.`,
-    may: true,
+    ...needing(may, DISCARD),
   }];
 }
 
-/** @param {{message: object}} _ as failed_messages lists it */
-function Message({ message: { actor, id, waits, reminder, call, ago_ms: ago, times, error, stack } }) {
-  const what = reminder === null ? `${call.object}.${call.op}` : `${call.op}, the reminder '${reminder}'`;
+/** @param {{message: object, may: ?Set<string>}} _ the message is as failed_messages lists it */
+function Message({ message: { actor, id, waits, reminder, call, ago_ms: ago, times, error, stack }, may }) {
+  const what = reminder === null ? `${shownName(call.object)}.${call.op}` : `${call.op}, the reminder '${reminder}'`;
   const run = async operation => {
     if (!await callHost(operation, { actor, id })) {
       throw new Error('It is gone, or its target is running it.');
     }
   };
   const actions = mends('', html`<${Name} text=${what} /> of <${ObjectName} name=${actor} />`, run,
-    'It is never tried again.');
+    'It is never tried again.', may);
   return html`
     <li><a href=${objectAddress(actor)}><${ObjectName} name=${actor} /></a>
       <span>${actions.map(action => html` <${Act} action=${action} />`)}</span>
       <small><bdi>${plain(what)}</bdi> ${waits ? `waits for ${duration(ago)}`
         : `failed ${times > 1 ? `${counted(times, 'time', 'times')}, last ` : ''}${duration(ago)} ago`}</small>
-      ${error && html`<small class="alarm"><bdi>${plain(error)}</bdi></small>`}
+      ${error && html`<small class="alarm"><bdi>${toldFailure(error)}</bdi></small>`}
       <details><summary>Arguments${stack && ' and stack'}</summary>
-        <pre>${[readableLine(JSON.stringify(call.args)).slice(0, LONGEST_ARGUMENTS), ...stack.split('\n')]
-          .map(line => plain(line.replaceAll('\t', '  '))).join('\n')}</pre></details>
+        <pre><${Long} text=${plain(readableLine(JSON.stringify(call.args)))} most=${LONGEST_ARGUMENTS} />${
+          `\n${plain(stack.replaceAll('\t', '  '))}`}</pre></details>
     </li>`;
 }
 
-/** @param {{actors: string, time: number, onClose: function}} _ the list is asked for again when the time changes */
-export function FailedPanel({ actors, time, onClose }) {
-  const [after, setAfter] = useState('');
-  const [{ messages, next, problem }, setKnown] = useState({});
-  const asking = useRef(false);
-  useEffect(() => {
-    if (asking.current) {
-      return; // with a slow answer, the next overview is soon enough
-    }
-    asking.current = true;
-    page(actors, after, PAGE).then(setKnown, ({ message }) => setKnown({ problem: message })).finally(() => {
-      asking.current = false;
-    });
-  }, [after, time]);
-  const subject = html`the failed messages of <${Name} text=${actors} />`;
+/** @param {{actors: string, onClose: function}} _ */
+export function FailedPanel({ actors, onClose }) {
+  const { rows: messages, problem, isFirst, buttons } = usePages(
+    after => page(actors, after, PAGE).then(({ messages: rows, next }) => ({ rows, next })), '', { everyMs: 0 });
+  const senders = [...new Set(messages?.map(({ actor }) => actor))];
+  const mayOn = usePermitted(senders, [RETRY, DISCARD]);
+  const subject = html`the failed messages of <${ObjectName} name=${actors} />`;
   return html`
     <${Dialog} kind="panel" onClose=${onClose}>
-      <div class="head"><div><h2 id="panel-title"><${Name} text=${actors} /></h2>
+      <div class="head"><div><h2 id="panel-title"><${ObjectName} name=${actors} /></h2>
         <p class="soft">messages and reminders that have failed or wait</p></div>
         <button class="act close" aria-label="Close" onClick=${onClose}>✕</button></div>
-      ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+      <${Problem} text=${problem} />
       <ul class="people failed">
-        ${messages?.map(message => html`<${Message} key=${`${message.actor} ${message.id}`} message=${message} />`)}
-        ${messages?.length === 0 && html`<li class="soft">${after ? 'No more' : 'None that you may see'}</li>`}
+        ${messages?.map(message => html`
+          <${Message} key=${`${message.actor} ${message.id}`} message=${message} may=${mayOn(message.actor)} />`)}
+        ${messages?.length === 0 && html`<li class="soft">${isFirst ? 'None that you may see' : 'No more'}</li>`}
       </ul>
-      <div class="acts">
-        ${after && html`<button class="act" onClick=${() => setAfter('')}>First messages</button>`}
-        ${next && html`<button class="act" onClick=${() => setAfter(next)}>Next messages</button>`}
-      </div>
-      ${messages?.length > 0 && html`<div class="foot"><${Acts} actions=${mends(' all', subject,
-        operation => forAll(actors, operation), 'All that have failed are removed; those that wait stay.')} /></div>`}
+      ${buttons}
+      ${senders.length > 0 && html`<div class="foot"><${Acts} actions=${mends(' all', subject,
+        operation => forAll(actors, operation), 'All that have failed are removed; those that wait stay.',
+        mayOn(...senders))} /></div>`}
     <//>`;
 }

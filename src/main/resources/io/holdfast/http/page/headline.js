@@ -34,8 +34,8 @@ function oneThing({ kind, subject, objects, clients, text }, names) {
     case 'method_hangs': return `A method of ${what} hangs`;
     case 'blocks_loop': return `A method of ${what} blocks an event loop`;
     case 'method_waits': return `Calls wait behind a method of ${what}`;
-    case 'actors_wait': return 'Messages or reminders of actors wait';
-    case 'actors_failed': return 'Messages or reminders of actors have failed';
+    case 'actors_wait': return 'Messages or reminders wait';
+    case 'actors_failed': return 'Messages or reminders have failed';
     case 'old_exception': return 'Repeated calls get an exception from before the latest deployment';
     case 'disk': return 'The disk of a host needs attention';
     case 'backup_late': return 'A backup is late';

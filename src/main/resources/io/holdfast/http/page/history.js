@@ -1,8 +1,9 @@
 /** The changes of one actor that the host's log still has, the latest first. */
+import { Live } from './asking.js';
 import { readableLine } from './exact.js';
 import { callHost } from './host.js';
-import { plain } from './names.js';
-import { html, useEffect, useRef, useState } from './preact.js';
+import { plain, shownName, told } from './names.js';
+import { html, useContext, useEffect, useRef, useState } from './preact.js';
 
 const PAGE = 20;
 const MOST_PARTNERS = 10;
@@ -18,7 +19,7 @@ function Time({ ms }) {
   return html`<time datetime=${exact} title=${exact}>${clock.format(ms)}</time>`;
 }
 
-/** The host reads a whole log for each page, so this asks only when the panel opens, and when the user wants more. */
+/** The host reads a whole log for each page, so this asks only at first, when the host is back, and on request. */
 function useHistory(name) {
   const [known, setKnown] = useState({ changes: [], isReading: true });
   const latest = useRef(0);
@@ -30,7 +31,7 @@ function useHistory(name) {
       ({ message, code }) => ({ changes: before, next: after, problem: message, code }),
     ).then(page => own === latest.current && setKnown(page));
   };
-  useEffect(() => read([], ''), [name]);
+  useEffect(() => read([], ''), [name, useContext(Live).comebacks]);
   return { ...known, refresh: () => read([], ''), more: () => read(known.changes, known.next) };
 }
 
@@ -44,7 +45,7 @@ function Beginning({ ms }) {
 }
 
 function partnersOf({ objects, partners }) {
-  const named = partners.slice(0, MOST_PARTNERS).map(name => plain(name));
+  const named = partners.slice(0, MOST_PARTNERS).map(shownName);
   const others = objects - 1 - named.length;
   return [...named, ...others ? [`${others} other object${others === 1 ? '' : 's'}`] : []].join(', ');
 }
@@ -57,12 +58,12 @@ export function ActorHistory({ name }) {
       <h3>History</h3>
       ${changes.length > 0 && html`<ol>${changes.map(({ time_ms: ms, operation, by, difference, transaction }) => html`
         <li><p><span class="soft"><${Time} ms=${ms} /></span> <b><bdi>${plain(operation)}</bdi></b>
-          ${' '}<span class="soft">by <bdi>${plain(by.text)}</bdi></span></p>
+          ${' '}<span class="soft">by <bdi>${told(by.text)}</bdi></span></p>
           ${(difference.length ? difference : ['no difference']).map(line => html`
             <p class="json"><bdi>${plain(readableLine(line))}</bdi></p>`)}
           ${transaction && html`<p class="soft">together with <bdi>${partnersOf(transaction)}</bdi></p>`}</li>`)}</ol>`}
       ${problem && html`<p class=${isFinal ? 'soft' : 'alarm'} role=${isFinal ? 'status' : 'alert'}>
-        ${plain(problem)}</p>`}
+        ${told(problem)}</p>`}
       ${!problem && (isReading || !next) && html`<p class="soft" role="status">${isReading ? 'Reading the log…'
         : html`${changes.length ? '' : 'No change is known. '}<${Beginning} ms=${beginsMs} />`}</p>`}
       ${!isFinal && html`<div class="acts">

@@ -1,5 +1,7 @@
 /** Calls to the host. Their addresses are relative: an application may serve this page below a path of its own. */
 
+const LONGEST_CALL_MS = 65_000; // a host answers within a minute, but one that has lost its power closes no connection
+
 /** An answer of the host that is not a result. Its message is a sentence for people. */
 export class HostError extends Error {
   constructor(status, message, code) {
@@ -19,7 +21,7 @@ function jsonIn(text) {
 
 /** Sends JSON as text, and returns that of the answer: see exact.js. */
 export async function exactly(method, address, body) {
-  const options = { method };
+  const options = { method, signal: AbortSignal.timeout(LONGEST_CALL_MS) };
   if (body !== undefined) {
     options.headers = { 'Content-Type': 'application/json' };
     options.body = body;
@@ -48,12 +50,14 @@ export const get = address => request('GET', address)
 export const post = (address, body) => request('POST', address, body);
 export const signOut = () => request('DELETE', 'api/session');
 
-export const callAddress = (name, operation) =>
-  `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(operation)}`;
+/** The address of an operation of the object that the user sees, and never of a later one that has taken its name. */
+export const callAddress = ({ name, incarnation }, operation, query) =>
+  `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(operation)}?${
+    new URLSearchParams({ incarnation, ...query })}`;
 
-/** Calls an operation of an object. */
-export const call = (name, operation, args = {}) =>
-  post(callAddress(name, operation), args).then(({ result }) => result);
+/** Calls an operation of an object, as api/objects/NAME has described it. */
+export const callOn = (object, operation, args = {}) =>
+  post(callAddress(object, operation), args).then(({ result }) => result);
 
 /** The address of an actor's `state`, its `entries` or an operation. No proxy changes a key in the query. */
 export function actorAddress(name, part, query) {

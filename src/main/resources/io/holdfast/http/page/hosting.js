@@ -1,8 +1,8 @@
 /** The beginning of an object's page: where it runs, what outlives that node, and who listens to it. */
+import { useAnswer } from './asking.js';
 import { WITH_NODE } from './losses.js';
 import { Name, ObjectName, calledOr, clientAddress, objectAddress, plain } from './names.js';
-import { html, useRef } from './preact.js';
-import { useAnswer } from './paging.js';
+import { html } from './preact.js';
 import { addressesOf, kindOf, lacksJournal, sizeOf, summariesOf } from './summaries.js';
 import { counted, duration, figure, number } from './words.js';
 
@@ -10,13 +10,9 @@ const REFRESH_MS = 2000; // each request asks all hosts
 const MOST_OWNERS = 12;
 
 /** @returns {Map<string, import('./summaries.js').Summary>} empty at first */
-export function useSummaries(names, time) {
-  const latest = useRef(new Map());
-  useAnswer(async () => {
-    latest.current = await summariesOf(names, latest.current);
-    return {};
-  }, [JSON.stringify(names), Math.floor(time / REFRESH_MS)]);
-  return latest.current;
+export function useSummaries(names) {
+  const ask = async ({ summaries = new Map() }) => ({ summaries: await summariesOf(names, summaries) });
+  return useAnswer(ask, [JSON.stringify(names)], REFRESH_MS).summaries ?? new Map();
 }
 
 export const Kind = ({ summary }) => html`${kindOf(summary)}${lacksJournal(summary)
@@ -66,7 +62,8 @@ export function Hosting({ summary, about, overview, nameOf }) {
   ] : [['node', about?.node], ['kind', about?.deployed_as], ['durability', about?.durability]];
   rows.push(['listeners', about?.listeners !== undefined && html`<${Listeners} about=${about} nameOf=${nameOf} />`],
     ['size', summary && sizeOf(summary)],
-    ['calls', summary?.calls !== undefined && (summary.rate === undefined ? '…' : `${figure(summary.rate)} a second`)]);
+    ['calls', summary?.calls !== undefined
+      && (summary.rate === undefined ? '…' : `${figure(summary.rate)} a second`)]);
   const known = rows.filter(([, value]) => value);
   return known.length > 0 && html`
     <dl class="hosting">${known.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>`;

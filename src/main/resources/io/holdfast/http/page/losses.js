@@ -1,7 +1,7 @@
 /** What objects have dropped, or have failed to do by themselves, in the last day. */
 import { COLUMNS } from './labels.js';
 import { html } from './preact.js';
-import { ObjectName, objectAddress, plain } from './names.js';
+import { ObjectName, objectAddress, told } from './names.js';
 import { duration, number } from './words.js';
 
 /** What a loss is of, if its object was in the memory of a node that has left. */
@@ -33,7 +33,7 @@ function Loss({ all }) {
         <td>${outcome} ${what}</td>
         <td class="number"><span class="alarm">${what !== WITH_NODE && number(count)}</span></td>
       </tr>
-      <tr class="remark"><td colspan="3"><b>${duration(agoMs)} ago:</b> <bdi>${plain(latest)}</bdi></td></tr>
+      <tr class="remark"><td colspan="3"><b>${duration(agoMs)} ago:</b> <bdi>${told(latest)}</bdi></td></tr>
     </tbody>`;
 }
 

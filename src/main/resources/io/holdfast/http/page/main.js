@@ -2,13 +2,15 @@
 import { Ask, Question } from './act.js';
 import { Actors } from './actors.js';
 import { lookFor, useAddress } from './address.js';
+import { Live, useAnswer } from './asking.js';
 import { ClientPanel } from './client.js';
 import { Clients } from './clients.js';
 import { FailedPanel } from './failed.js';
 import { Found } from './find.js';
 import { Headline, Pauses } from './headline.js';
 import { Held } from './held.js';
-import { signOut, viewer } from './host.js';
+import { callHost, signOut, viewer } from './host.js';
+import { LONGEST_NAME, keyTypes, nameIn } from './keys.js';
 import { follow } from './live.js';
 import { Losses } from './losses.js';
 import { Name, namesIn } from './names.js';
@@ -20,12 +22,14 @@ import { html, render, useEffect, useRef, useState } from './preact.js';
 import { signInByLink } from './proof.js';
 import { Queues } from './queues.js';
 import { Quotas } from './quotas.js';
-import { SignIn } from './sign-in.js';
+import { SignIn, withoutOverview } from './sign-in.js';
 import { Stuck } from './stuck.js';
 
 const REMEMBERED = 60; // seconds of rates
 const NOTICE_MS = 8000;
 const RETRY_MS = 1000;
+const TYPES_OF_OVERVIEW = 12; // it tells no more
+const TYPES_MS = 60_000;
 
 /** When the host does not answer, it is the one that is lost. What it said about the others is old. */
 function health({ id, ready }, { node }, trouble) {
@@ -45,8 +49,9 @@ function Top({ overview, trouble, user, text }) {
             <${Name} text=${node.address || location.host} />
             ${!trouble && !node.ready && ' is not ready'}</li>`)}
       </ul>
-      <input type="search" placeholder="Find an object or a client" aria-label="Find an object or a client"
-        value=${text} onInput=${({ target: { value } }) => lookFor(value ? 'find' : 'overview', value)} />
+      <input type="search" placeholder="Find a name, a key or a client" aria-label="Find a name, a key or a client"
+        maxlength=${LONGEST_NAME} value=${text}
+        onInput=${({ target: { value } }) => lookFor(value ? 'find' : 'overview', value)} />
       <span class="soft">${user ? html`<${Name} text=${user} />` : 'shared key'}</span>
       <button class="act" onClick=${() => signOut().finally(() => location.reload())}>Sign out</button>
     </header>`;
@@ -73,19 +78,29 @@ function Everything({ overview, names, me }) {
     </div>`;
 }
 
-function useOverview(onSignedOut) {
-  const [known, setKnown] = useState({ past: [] });
+function useOverview(onViewer) {
+  const [known, setKnown] = useState({ past: [], comebacks: 0 });
   useEffect(() => follow({
-    onOverview: overview => setKnown(({ past }) =>
-      ({ overview, past: [...past, overview.rates].slice(-REMEMBERED), trouble: null })),
+    onOverview: overview => setKnown(({ past, trouble, comebacks }) => ({
+      overview, past: [...past, overview.rates].slice(-REMEMBERED), comebacks: comebacks + (trouble ? 1 : 0),
+    })),
     onTrouble: trouble => setKnown(before => ({ ...before, trouble })),
-    onSignedOut,
+    onViewer,
   }), []);
   return known;
 }
 
-function Page({ me, onSignedOut }) {
-  const { overview, past, trouble } = useOverview(onSignedOut);
+function useKeyTypes({ actors }) {
+  const isCut = actors.length >= TYPES_OF_OVERVIEW;
+  const { classes = [] } = useAnswer(async () => ({ classes: isCut ? await callHost('actor_classes', {}) : [] }),
+    [isCut], TYPES_MS);
+  [...actors, ...classes].forEach(({ type }) => keyTypes.add(type));
+}
+
+const Trouble = ({ text }) => text && html`<p class="trouble" role="alert">${text}</p>`;
+
+function Views({ overview, past, trouble, me, onAct }) {
+  useKeyTypes(overview);
   const address = useAddress();
   const below = useRef({ kind: 'overview', name: '' }); // what a panel lies on
   const [asked, setAsked] = useState(null);
@@ -99,37 +114,43 @@ function Page({ me, onSignedOut }) {
     below.current = address;
   }
   const { kind, name: text, query } = below.current;
-  const stuck = overview?.stuck.length ?? 0;
-  document.title = `${stuck ? `(${stuck}) ` : ''}${overview?.pauses ? 'Paused: ' : ''}Holdfast at ${location.host}`;
+  const stuck = overview.stuck.length;
+  document.title = `${stuck ? `(${stuck}) ` : ''}${overview.pauses ? 'Paused: ' : ''}Holdfast at ${location.host}`;
 
-  const alarm = trouble && html`<p class="trouble" role="alert">${trouble}</p>`;
-  if (!overview) {
-    return alarm;
-  }
   const names = namesIn(overview);
+  const name = nameIn(address.name);
   const onClose = () => lookFor(kind, text, query);
   const onDone = done => {
     setAsked(null);
     setNotice(done);
+    onAct();
   };
   return html`
     <${Ask.Provider} value=${setAsked}>
       <${Top} overview=${overview} trouble=${trouble} user=${me.user} text=${text} />
-      ${alarm}
+      <${Trouble} text=${trouble} />
       <main class=${trouble ? 'old' : null}>
         <${Pauses} pauses=${overview.pauses} />
         <${Headline} overview=${overview} names=${names} past=${past} />
         ${kind === 'find' ? html`<${Found} text=${text} query=${query} overview=${overview} />`
           : html`<${Everything} overview=${overview} names=${names} me=${me} />`}
       </main>
-      ${address.kind === 'object' && html`<${ObjectPanel} key=${address.name} name=${address.name} names=${names}
+      ${address.kind === 'object' && html`<${ObjectPanel} key=${name} name=${name} names=${names}
         overview=${overview} me=${me} onClose=${onClose} />`}
       ${address.kind === 'client' && html`<${ClientPanel} key=${address.name} client=${address.name} names=${names}
         overview=${overview} me=${me} onClose=${onClose} />`}
-      ${address.kind === 'failed' && html`<${FailedPanel} key=${address.name} actors=${address.name}
-        time=${overview.time} onClose=${onClose} />`}
+      ${address.kind === 'failed' && html`<${FailedPanel} key=${name} actors=${name} onClose=${onClose} />`}
       ${asked && html`<${Question} action=${asked} onDone=${onDone} onClose=${() => setAsked(null)} />`}
       <p class="notice" role="status">${notice}</p>
+    <//>`;
+}
+
+function Page({ me, onViewer }) {
+  const { overview, past, trouble, comebacks } = useOverview(onViewer);
+  const [acts, setActs] = useState(0);
+  return !overview ? html`<${Trouble} text=${trouble} />` : html`
+    <${Live.Provider} value=${{ time: overview.time, comebacks, acts, me }}>
+      <${Views} ...${{ overview, past, trouble, me }} onAct=${() => setActs(before => before + 1)} />
     <//>`;
 }
 
@@ -137,27 +158,30 @@ function App() {
   const [me, setMe] = useState(); // undefined until the host has said who we are
   const [problem, setProblem] = useState(null);
   const [trouble, setTrouble] = useState(null);
+  const admit = (known, otherwise) => {
+    const mayLook = known?.may.includes('overview');
+    setProblem(known && !mayLook ? withoutOverview(known) : otherwise);
+    setMe(mayLook ? known : null);
+  };
   const identify = async () => {
     try {
-      const byLink = await signInByLink().catch(error => setProblem(error.message));
-      const known = byLink ?? await viewer();
-      setMe(known?.may.includes('overview') ? known : null);
+      let refusal = null;
+      const byLink = await signInByLink().catch(({ message }) => {
+        refusal = message;
+      });
+      admit(byLink ?? await viewer(), refusal);
     } catch (error) {
       setTrouble(error.message); // such as how much of the journal the host has read
       setTimeout(identify, RETRY_MS);
     }
   };
-  const onSignedOut = () => {
-    setProblem('You are no longer signed in.');
-    setMe(null);
-  };
   useEffect(() => {
     identify();
   }, []);
   if (me === undefined) {
-    return trouble && html`<p class="trouble" role="alert">${trouble}</p>`;
+    return html`<${Trouble} text=${trouble} />`;
   }
-  return me ? html`<${Page} me=${me} onSignedOut=${onSignedOut} />`
+  return me ? html`<${Page} me=${me} onViewer=${known => admit(known, 'You are no longer signed in.')} />`
     : html`<${SignIn} problem=${problem} onSignIn=${setMe} />`;
 }
 

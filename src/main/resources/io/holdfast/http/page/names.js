@@ -1,17 +1,27 @@
 /** Names come from strangers: they are shown as text, and cannot turn the text around them. */
+import { asWritten, withKeys } from './keys.js';
 import { html } from './preact.js';
 
 export const objectAddress = name => `#object/${encodeURIComponent(name)}`;
+export const findAddress = text => `#find/${encodeURIComponent(text)}`;
 export const clientAddress = client => `#client/${encodeURIComponent(client)}`;
 
 /** Without a name of its own, a client is called by its id. */
 export const calledOr = (name, client) => name || client || 'unknown';
 
 /** An object that a program made without a name has a long one, ~HOST.RANDOM. People see its beginning. */
-export const shownName = name => name.replace(/^~[^.]*\.(.{8}).*$/s, '~$1');
+export const shownName = name => asWritten(name).replace(/^~[^.]*\.(.{8}).*$/s, '~$1');
 
 /** A sentence with names in it that we cannot find, without the characters that turn the direction of writing. */
 export const plain = text => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '?');
+
+/** The same for a sentence that the host has written, whose keys are shown as the user wrote them. */
+export const told = text => plain(withKeys(text));
+
+/** The same for an error where the page already says that something has failed. */
+export const toldFailure = error => told(error.replace(/^Failed: /, ''));
+
+export const Problem = ({ text }) => text && html`<p class="alarm" role="alert">${told(text)}</p>`;
 
 export function Name({ text, full = text }) {
   return html`<bdi class="name" title=${full}>${text}</bdi>`;
@@ -44,10 +54,10 @@ export function Sentence({ text, clients, objects }) {
   const known = [...clients, ...objects.map(shownName)].filter(name => name)
     .sort((one, other) => other.length - one.length); // web-10 is not web-1
   if (!known.length) {
-    return plain(text);
+    return told(text);
   }
   const any = known.map(name => name.replace(letters, '\\$&')).join('|');
-  const parts = text.split(new RegExp(`(?<![\\p{L}\\p{N}])(${any})(?![\\p{L}\\p{N}])`, 'u'));
+  const parts = withKeys(text).split(new RegExp(`(?<![\\p{L}\\p{N}])(${any})(?![\\p{L}\\p{N}])`, 'u'));
   return parts.map((part, at) => at % 2 === 0 ? part
     : html`<bdi class="said ${clients.includes(part) ? 'client' : ''}" title=${part}>${part}</bdi>`);
 }

@@ -1,6 +1,6 @@
 /** The hosts of a cluster, and what happened lately. */
 import { html } from './preact.js';
-import { Name, plain } from './names.js';
+import { Name, told } from './names.js';
 import { number, timeOfDay } from './words.js';
 
 function Load({ share }) {
@@ -32,7 +32,7 @@ export function Events({ overview: { lately, time } }) {
     <section>
       <header><h2>Recent events</h2></header>
       ${lately.length ? html`<ol class="events">${lately.map(({ ago_ms, text }) => html`
-        <li><time class="soft">${timeOfDay(time, ago_ms)}</time> <bdi>${plain(text)}</bdi></li>`)}</ol>`
+        <li><time class="soft">${timeOfDay(time, ago_ms)}</time> <bdi>${told(text)}</bdi></li>`)}</ol>`
         : html`<p class="none soft">Nothing worth mentioning.</p>`}
     </section>`;
 }

@@ -10,6 +10,7 @@ import { callAddress, callHost, exactly, get } from './host.js';
 const OBJECTS = 12;
 const ROWS = 20;
 const MOST_REQUESTS = 20; // for one page of objects
+const MOST_SEARCHES = 100; // for one page of a search, which asks once for each type
 const TIMEOUT_MS = 2000;
 
 /**
@@ -44,8 +45,53 @@ export async function objectsAfter(after, actorTypes) {
     : { rows, next };
 }
 
-const read = (name, operation, args = []) => exactly('POST', `${callAddress(name, operation)}?timeout=${TIMEOUT_MS}`,
-  JSON.stringify(args)).then(answer => parse(answer).get('result') ?? 'null');
+/**
+ * The objects after this name that begin with one of the prefixes. Each request is a range of the host's sorted names.
+ *
+ * @param {string[]} prefixes sorted; no name has two of them
+ * @param {string} after
+ * @param {number} limit
+ * @returns {Promise<{rows: object[], next: ?string}>} perhaps a short page, because its requests are limited
+ */
+export async function objectsBeginning(prefixes, after, limit) {
+  const rows = [];
+  let reached = after;
+  const left = prefixes.filter(prefix => `${prefix}\uffff` > after);
+  for (let requests = 0; left.length && rows.length <= limit && requests < MOST_SEARCHES; requests++) {
+    const page = await callHost('list', { prefix: left[0], after: reached, limit: limit + 1 - rows.length });
+    rows.push(...page.objects);
+    reached = page.next ?? `${left.shift()}\uffff`;
+  }
+  return rows.length > limit ? { rows: rows.slice(0, limit), next: rows[limit - 1].name }
+    : { rows, next: left.length ? reached : null };
+}
+
+/** The result of an operation that only reads. The host does not count the call as a use of the object. */
+export const inspect = (object, operation, args = []) =>
+  exactly('POST', callAddress(object, operation, { inspect: true, timeout: TIMEOUT_MS }), JSON.stringify(args))
+    .then(answer => parse(answer).get('result') ?? 'null');
+
+/**
+ * A page from an operation that takes `most`. Large rows make it shorter, so only another call tells if more follow.
+ *
+ * @param {object} start the arguments that say where the page begins
+ * @param {function(object): object} behind gives those of the page that follows a row
+ * @returns {Promise<{rows: object[], next: ?object}>}
+ */
+export async function inspectPage(object, operation, start, behind, most = ROWS) {
+  try {
+    const rows = await inspect(object, operation, { ...start, most });
+    const next = rows.length > 0 && behind(rows.at(-1));
+    const hasMore = next
+      && await inspect(object, operation, { ...next, most: 1 }).then(some => some.length > 0, () => true);
+    return { rows, next: hasMore ? next : null };
+  } catch (error) {
+    if (error.code !== 'TooLarge' || most === 1) {
+      throw error;
+    }
+    return inspectPage(object, operation, start, behind, Math.floor(most / 2));
+  }
+}
 
 const numbered = (items, offset) => items.map((value, at) => ({ label: String(offset + at), value }));
 const keyed = pairs => pairs.map(pair => pair.get('$tuple')).map(([key, value]) => ({ label: readable(key), value }));
@@ -71,10 +117,10 @@ export const CONTAINERS = new Map(Object.entries({
  * @param {number} length
  * @returns {Reader}
  */
-function containerReader({ name, type }, length) {
-  const { operation, args, rowsOf } = CONTAINERS.get(type);
+function containerReader(object, length) {
+  const { operation, args, rowsOf } = CONTAINERS.get(object.type);
   return async offset => {
-    const rows = offset >= length ? [] : rowsOf(await read(name, operation, args?.(offset)), offset);
+    const rows = offset >= length ? [] : rowsOf(await inspect(object, operation, args?.(offset)), offset);
     const end = offset + rows.length; // a page of large items is shorter
     return args ? { rows, next: end > offset && end < length ? end : null } : pageOf(rows, offset);
   };
@@ -91,16 +137,17 @@ const ROWS_OF_JDK = new Map([['to_array', numbered], ['entry_set', keyed]]);
  * @param {function(Map): Map} view shows the fields that the host has stored by itself, without a StateForm
  * @returns {Reader}
  */
-function instanceReader({ name, operations }, may, view) {
-  const getters = operations.filter(each => each.may && each.reads && each.signatures.some(({ types }) => !types))
+function instanceReader(object, may, view) {
+  const getters = object.operations
+    .filter(each => each.may && each.reads && each.signatures.some(({ types }) => !types))
     .map(each => ({ label: `${each.name}()`, operation: each.name }));
-  const answered = ({ label, operation }) => read(name, operation)
+  const answered = ({ label, operation }) => inspect(object, operation)
     .then(value => ({ label, value }), ({ message }) => ({ label, problem: message }));
-  const itemsOf = row => read(name, row.operation)
+  const itemsOf = row => inspect(object, row.operation)
     .then(all => ROWS_OF_JDK.get(row.operation)(Array.isArray(all) ? all : all.get('$set'), 0)).catch(() => [row]);
   return async offset => {
     const unread = [];
-    const facts = may.has('facts') && await read(name, 'facts', { from: 0, wait: 0 })
+    const facts = may.has('facts') && await inspect(object, 'facts', { from: 0, wait: 0 })
       .then(told => told.get('gap').get('state'), ({ message }) => {
         unread.push({ label: 'fields', problem: message }); // such as a state that is too long for an answer
       });

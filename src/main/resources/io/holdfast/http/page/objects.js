@@ -1,6 +1,7 @@
 /** The named objects, a page at a time. All keys of a type share one row. */
 import { Kind, useSummaries } from './hosting.js';
-import { Name, ObjectName, objectAddress, plain } from './names.js';
+import { keyTypes } from './keys.js';
+import { Name, ObjectName, findAddress, objectAddress, told } from './names.js';
 import { objectsAfter } from './object-pages.js';
 import { usePages } from './paging.js';
 import { html } from './preact.js';
@@ -15,7 +16,7 @@ function Row({ name, type, host, summary, nodes }) {
   return html`
     <tr>
       <td class="main">
-        ${isType ? html`<a href=${`#find/${encodeURIComponent(name)}`}><${Name} text=${`${name}*`} /></a>`
+        ${isType ? html`<a href=${findAddress(name)}><${Name} text=${`${name}*`} /></a>`
           : html`<a href=${objectAddress(name)}><${ObjectName} name=${name} /></a>`}</td>
       <td class="type wide soft"><bdi>${type}</bdi></td>
       <td>${summary && html`<${Kind} summary=${summary} />`}</td>
@@ -26,9 +27,9 @@ function Row({ name, type, host, summary, nodes }) {
     </tr>`;
 }
 
-/** @param {{objects: {name: string, type: string, host: string}[], overview: {nodes: object[], time: number}}} _ */
-export function ObjectTable({ objects, overview: { nodes, time } }) {
-  const summaries = useSummaries(objects.map(({ name }) => name), time);
+/** @param {{objects: {name: string, type: string, host: string}[], overview: {nodes: object[]}}} _ */
+export function ObjectTable({ objects, overview: { nodes } }) {
+  const summaries = useSummaries(objects.map(({ name }) => name));
   return html`
     <table>
       <thead><tr><th>Name</th><th class="wide">Type</th><th>Kind</th><th class="wide">Node</th>
@@ -38,19 +39,19 @@ export function ObjectTable({ objects, overview: { nodes, time } }) {
     </table>`;
 }
 
-/** @param {{overview: {actors: {type: string}[], time: number}}} _ */
+/** @param {{overview: {nodes: object[]}}} _ */
 export function Objects({ overview }) {
-  const { actors, nodes, time } = overview;
+  const { nodes } = overview;
   const leader = nodes.find(({ owner }) => owner)?.id; // without one, a listing lacks the stored objects
-  const { rows, problem, buttons } = usePages(after => objectsAfter(after, actors.map(({ type }) => type)), '',
-    [Math.floor(time / REFRESH_MS), leader, nodes.length].join());
+  const { rows, problem, buttons } = usePages(after => objectsAfter(after, [...keyTypes]), '',
+    { version: [leader, nodes.length].join(), everyMs: REFRESH_MS });
   return html`
     <section class="objects">
       <header><h2>Objects</h2><span class="soft">by name</span></header>
       ${rows?.length > 0 && html`<${ObjectTable} objects=${rows} overview=${overview} />`}
       ${rows?.length === 0 && leader && html`<p class="none soft">There are no named objects to show.</p>`}
       ${!leader && html`<p class="none soft">Some objects are not listed until the cluster has a leader.</p>`}
-      ${problem && html`<p class="none soft">${plain(problem)}</p>`}
+      ${problem && html`<p class="none soft">${told(problem)}</p>`}
       ${buttons}
     </section>`;
 }

@@ -1,5 +1,6 @@
 /** The stored fields of a user's class as its author knows them. docs/journal-format.md describes the stored form. */
 import { compact, quoted } from './exact.js';
+import { asWritten } from './keys.js';
 
 /** The version of a per-key object's state, unless its class has a StateForm. */
 export const OF_FIELDS = '1';
@@ -17,7 +18,7 @@ const arePairs = part => Array.isArray(part) && part.every(Array.isArray);
 function reference(ref, nameOf) {
   const [name, type] = ['name', 'type'].map(key => textOf(ref.get(key)));
   if (!LISTENERS.has(type)) {
-    return words(`the object ${name}`);
+    return words(`the object ${asWritten(name)}`);
   }
   return words(name ? `a listener of the client ${nameOf(name.replace(/\.\d+$/, ''))}` : 'a listener that has ended');
 }

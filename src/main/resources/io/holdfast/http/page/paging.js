@@ -1,44 +1,24 @@
-/** Reading and turning the pages of a list that may change meanwhile. */
-import { html, useEffect, useRef, useState } from './preact.js';
-
-/**
- * The latest answer, or its `problem`. It asks again whenever one of the causes changes.
- *
- * @param {function(): Promise<object>} ask
- * @param {unknown[]} causes
- * @returns {object} empty until the first answer
- */
-export function useAnswer(ask, causes) {
-  const [known, setKnown] = useState({});
-  const calls = useRef({ made: 0, shown: 0 }).current;
-  useEffect(() => {
-    const own = ++calls.made;
-    ask().catch(({ message }) => ({ problem: message })).then(answer => {
-      if (own > calls.shown) { // not only the latest: at a busy object, that may never be the one that is answered
-        calls.shown = own;
-        setKnown(answer);
-      }
-    });
-  }, causes);
-  return known;
-}
+/** Turning the pages of a list that may change meanwhile. */
+import { useAnswer } from './asking.js';
+import { html, useState } from './preact.js';
 
 /**
  * @template Start
  * @param {function(Start): Promise<{rows: object[], next: ?Start}>} read gives the page that begins there
  * @param {Start} first
- * @param {unknown} version the page is read again when it changes
- * @returns {{rows?: object[], problem?: string, isFirst: boolean, buttons: object}}
+ * @param {{version?: unknown, everyMs?: number}} when the page is read again if the version changes, and so often
+ * @returns {{rows?: object[], problem?: string, isFirst: boolean, hasMore: boolean, buttons: object}}
  */
-export function usePages(read, first, version) {
+export function usePages(read, first, { version, everyMs }) {
   const [starts, setStarts] = useState([first]);
-  const { rows, next = null, problem } = useAnswer(() => read(starts.at(-1)), [starts, version]);
+  const { rows, next = null, problem } = useAnswer(() => read(starts.at(-1)), [starts, version], everyMs);
+  const isTurned = JSON.stringify(next) === JSON.stringify(starts.at(-1)); // and the new page is not here yet
   const isFirst = starts.length === 1;
   const buttons = (!isFirst || next !== null) && html`
     <div class="acts">
       <button class="act" disabled=${isFirst} onClick=${() => setStarts(starts.slice(0, -1))}>Previous</button>
       <button class="act" disabled=${next === null}
-        onClick=${() => next !== starts.at(-1) && setStarts([...starts, next])}>Next</button>
+        onClick=${() => !isTurned && setStarts([...starts, next])}>Next</button>
     </div>`;
-  return { rows, problem, isFirst, buttons };
+  return { rows, problem, isFirst, hasMore: next !== null, buttons };
 }

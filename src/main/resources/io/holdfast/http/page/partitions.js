@@ -2,7 +2,7 @@
 import { callHost } from './host.js';
 import { Name, plain } from './names.js';
 import { html, useEffect, useState } from './preact.js';
-import { counted, figure, listed, number } from './words.js';
+import { byteSize, counted, figure, listed, number } from './words.js';
 
 const EVERY_MS = 2000;
 const MOST = 12;
@@ -10,7 +10,6 @@ const MOST_LOSSES = 3;
 
 const runs = ({ leader, spare }) => leader !== null && spare >= 0;
 const behind = ({ copies }) => Math.max(0, ...copies.map(copy => copy.behind ?? 0));
-const size = bytes => `${figure(bytes).replace('B', 'G')}B`.replace(/([KMGT]?B)$/, ' $1'); // a billion bytes
 const worstFirst = (one, other) => runs(one) - runs(other) || one.spare - other.spare || behind(other) - behind(one)
   || other.bytes - one.bytes;
 
@@ -45,7 +44,7 @@ function Partition({ one, nameOf }) {
       <td class="number" title=${plain(where)}>
         <span class=${working < copies.length ? 'alarm' : ''}>${working} of ${copies.length}</span></td>
       <td class="number">${figure(objects)}</td>
-      <td class="number">${size(bytes)}</td>
+      <td class="number">${byteSize(bytes)}</td>
       <td class="number">${number(behind(one))}</td>
     </tr>`;
 }

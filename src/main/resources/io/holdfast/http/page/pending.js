@@ -1,6 +1,6 @@
 /** What one actor has yet to do: its reminders, tasks, requests and messages. */
 import { failedAddress } from './failed.js';
-import { Name, plain } from './names.js';
+import { Name, told, toldFailure } from './names.js';
 import { html } from './preact.js';
 import { counted, duration, number } from './words.js';
 
@@ -27,7 +27,7 @@ function Task({ task: { call, name, running, failed_attempts: failed, attempts, 
       <span class="soft">${running ? 'runs' : next > 0 ? `next attempt in ${duration(next)}` : 'waits'}</span>
       ${failed > 0 && html`<small class="alarm">${number(failed)} of${' '}
         ${counted(attempts, 'attempt', 'attempts')} failed:${' '}
-        <bdi>${plain(error)}</bdi></small>`}</li>`;
+        <bdi>${toldFailure(error)}</bdi></small>`}</li>`;
 }
 
 /** @param {{name: string, about: object, time: number}} _ `about` is what `describe` says */
@@ -38,7 +38,7 @@ export function Pending({ name, about: { reminders = {}, tasks, requests, outbox
       <ul class="people tasks">${tasks.map(task => html`<${Task} key=${task.id} task=${task} />`)}</ul>`}
     ${requests && html`<h3>Requests</h3>
       <ul class="people requests">${requests.map(({ id, call }) => html`
-        <li key=${id}><${Name} text=${call} /><span class="soft">no reply yet</span></li>`)}</ul>`}
+        <li key=${id}><${Name} text=${told(call)} /><span class="soft">no reply yet</span></li>`)}</ul>`}
     <h3>Messages</h3>
     ${outbox + failed > 0 ? html`<p class="messages">${number(outbox)} in its outbox, ${number(failed)} failed.${' '}
       <a href=${failedAddress(name)}>List, retry or discard them</a></p>`

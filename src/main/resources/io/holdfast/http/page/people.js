@@ -1,11 +1,11 @@
 /** Who holds an object, and who waits for it. */
 import { html } from './preact.js';
-import { Name, calledOr, clientAddress } from './names.js';
+import { Name, calledOr, clientAddress, told } from './names.js';
 import { counted, duration, number } from './words.js';
 
 function Client({ client, name }) {
   if (!client && name) {
-    return html`<${Name} text=${name} />`; // such as a job of a schedule
+    return html`<${Name} text=${told(name)} />`; // such as a job of a schedule
   }
   return html`<a href=${clientAddress(client)}><${Name} text=${calledOr(name, client)} /></a>`;
 }

@@ -10,18 +10,16 @@ export function Depth({ queue: { depths, items }, height }) {
   return html`<${Trend} values=${[...depths, items]} slots=${SAMPLES + 1} height=${height} />`;
 }
 
-/** Whether there is nothing to say about the queue but its dead letters. */
-const hasOnlyDead = ({ items, dead }) => dead > 0 && !items;
-
 /** The most important thing about a queue, in a few words. */
 function inShort(queue) {
   const { state, items, leased, dead, max, takers, putters, in_per_min, out_per_min } = queue;
   const flow = `${figure(in_per_min)}/min in, ${out_per_min ? `${figure(out_per_min)}/min` : 'none'} out`;
+  const letters = counted(dead, 'dead letter', 'dead letters');
   if (queue.paused) {
-    return hasOnlyDead(queue) ? 'dead letters, paused' : 'paused';
+    return dead ? `paused, ${letters}` : 'paused';
   }
-  if (hasOnlyDead(queue) && !putters) {
-    return dead === 1 ? 'dead letter' : 'dead letters';
+  if (dead && !items && !putters) {
+    return letters;
   }
   if (state === 'stuck') {
     return flow;
@@ -30,7 +28,7 @@ function inShort(queue) {
     return `full at ${number(max)}, ${counted(putters, 'caller waits', 'callers wait')}`;
   }
   if (dead) {
-    return counted(dead, 'dead letter', 'dead letters');
+    return letters;
   }
   if (takers && !items) {
     return `${counted(takers, 'caller waits', 'callers wait')} for items`;
@@ -50,7 +48,7 @@ export function Queues({ overview }) {
             key=${queue.name} href=${objectAddress(queue.name)}>
           <span class="what"><${ObjectName} name=${queue.name} /><span class="note">${inShort(queue)}</span></span>
           <${Depth} queue=${queue} />
-          <span class="depth">${number(hasOnlyDead(queue) ? queue.dead : queue.items)}</span>
+          <span class="depth">${number(queue.items)}</span>
         </a>`)}
       ${!overview.queues.length && html`<p class="none soft">No queue has items or waiting callers.</p>`}
     </section>`;

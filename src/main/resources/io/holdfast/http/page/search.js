@@ -1,15 +1,19 @@
-/** Finds actors by their states. The host reads a page only when it is asked, so a search ends with this view. */
+/** Finds objects by their states. The host reads a page only when it is asked, so a search ends with this view. */
 import { lookFor } from './address.js';
+import { useAnswer } from './asking.js';
 import { cut, parse, readable } from './exact.js';
 import { exactly } from './host.js';
 import { useSummaries } from './hosting.js';
-import { ObjectName, objectAddress, plain } from './names.js';
+import { asName } from './keys.js';
+import { ObjectName, objectAddress, plain, told } from './names.js';
 import { OF_FIELDS, ownFields } from './own-fields.js';
 import { html, useEffect, useMemo, useRef, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 50;
 const LONGEST_CELL = 60;
+const REFRESH_MS = 3000;
+const REST = 20; // a search may read every state, so it repeats only after so many times its duration
 
 /** Splits at each "and" that is not in quotes. */
 const conditionsIn = text => text.replace(/("(?:[^"\\]|\\.)*")|\s+and\s+/gi, (all, quoted) => quoted ?? '\n')
@@ -42,30 +46,21 @@ function costOf(page) {
 
 /** @param {?{where: string[], order: ?string, after: string}} asked null for no search */
 function useSearch(prefix, asked) {
-  const [known, setKnown] = useState(null);
-  useEffect(() => {
-    let outdated = false;
-    const search = async () => {
-      const found = [];
-      setKnown(before => ({ found, ...asked.order && before, runs: true })); // a clicked heading keeps the focus
-      for (let next = asked.after; next !== null && found.length < PAGE;) {
-        const page = await pageOf(prefix, asked, next, PAGE - found.length);
-        if (outdated) {
-          return;
-        }
-        found.push(...page.get('states'));
-        next = JSON.parse(page.get('next'));
-        setKnown({ found, next, runs: next !== null && found.length < PAGE, order: asked.order,
-          cost: asked.order && costOf(page) });
-      }
-    };
-    if (asked) {
-      search().catch(({ message }) => outdated || setKnown({ found: [], problem: message }));
+  const search = async (before, show) => {
+    const isRepeat = before.asked === asked && !before.runs; // then the results stay until there are new ones
+    let known = { asked, found: [], next: asked.after, order: asked.order, runs: true };
+    // A clicked heading keeps the focus.
+    let isWanted = isRepeat || show({ ...known, ...asked.order && before, asked, problem: null, runs: true });
+    while (isWanted && known.runs) {
+      const page = await pageOf(prefix, asked, known.next, PAGE - known.found.length);
+      const [found, next] = [[...known.found, ...page.get('states')], JSON.parse(page.get('next'))];
+      known = { ...known, found, next, runs: next !== null && found.length < PAGE, cost: asked.order && costOf(page) };
+      isWanted = show(isRepeat ? before : known);
     }
-    return () => {
-      outdated = true;
-    };
-  }, [asked]);
+    return known;
+  };
+  const known = useAnswer(async (before, show) => asked ? search(before, show) : {}, [asked],
+    tookMs => Math.max(REFRESH_MS, REST * tookMs));
   return asked && known;
 }
 
@@ -81,8 +76,8 @@ function Results({ found, order, onSort }) {
   const names = [...new Set(found.flatMap(({ cells }) => [...cells.keys()]))];
   const numeric = names.filter(name => isNumeric(name, found));
   return html`
-    <div class="results" tabindex="0" role="group" aria-label="Found actors"><table>
-      <thead><tr><th>Actor</th>${names.map(name =>
+    <div class="results" tabindex="0" role="group" aria-label="Matches"><table>
+      <thead><tr><th>Name</th>${names.map(name =>
         html`<${Heading} key=${name} ...${{ name, found, order, onSort }} />`)}</tr></thead>
       <tbody>${found.map(({ actor, cells }) => html`
         <tr key=${actor}><td class="main"><a href=${objectAddress(actor)}><${ObjectName} name=${actor} /></a></td>
@@ -97,8 +92,9 @@ function askedBy(query) {
   return query ? { query, text, where: conditionsIn(text), order: parts.get('order'), after: '' } : null;
 }
 
-/** @param {{prefix: string, query: ?string, time: number}} _ the prefix is TYPE/, and perhaps how the keys begin */
-export function StateSearch({ prefix, query, time }) {
+/** @param {{typed: string, query: ?string}} _ the user has typed TYPE/, and perhaps how the keys begin */
+export function StateSearch({ typed, query }) {
+  const prefix = asName(typed);
   const [asked, setAsked] = useState(() => askedBy(query));
   const [text, setText] = useState(asked?.text ?? '');
   const shown = useRef(query);
@@ -112,21 +108,21 @@ export function StateSearch({ prefix, query, time }) {
   const ask = parts => {
     shown.current = String(new URLSearchParams(parts));
     setAsked(askedBy(shown.current));
-    lookFor('find', prefix, shown.current);
+    lookFor('find', typed, shown.current);
   };
   const { found, next, runs, problem, order, cost } = useSearch(prefix, asked) ?? {};
   const type = prefix.replace(/\/.*/s, '/');
-  const isPerKey = useSummaries([type], time).get(type)?.kind === 'per_key';
-  const rows = useMemo(() => found?.map(one => rowOf(one, isPerKey)), [found, found?.length, isPerKey]);
+  const isPerKey = useSummaries([type]).get(type)?.kind === 'per_key';
+  const rows = useMemo(() => found?.map(one => rowOf(one, isPerKey)), [found, isPerKey]);
   const onSubmit = event => {
     event.preventDefault();
     ask({ where: text });
   };
-  const count = found && counted(found.length, 'actor', 'actors');
+  const count = found && counted(found.length, 'match', 'matches');
   const status = cost ? `${count}${next ? ', and more' : ''}; ${cost}` : `${count}${next ? ', and perhaps more' : ''}`;
   return html`
     <section class="search">
-      <header><h2>Actors by their state</h2><span class="soft" role="status">${found && !problem
+      <header><h2>Search by state</h2><span class="soft" role="status">${found && !problem
         && (!runs ? status : asked.order ? 'sorting' : `searching, ${count} so far`)}</span></header>
       <form class="fields" onSubmit=${onSubmit}>
         <input aria-label="Conditions" placeholder="status=PAYING and total>=100" spellcheck=${false} value=${text}
@@ -134,9 +130,10 @@ export function StateSearch({ prefix, query, time }) {
         <button class="act">Search</button>
         ${runs && html`<button type="button" class="act" onClick=${() => setAsked(null)}>Stop</button>`}
         ${next && !runs && html`
-          <button type="button" class="act" onClick=${() => setAsked({ ...asked, after: next })}>Next</button>`}
+          <button type="button" class="act" onClick=${() => setAsked({ ...asked, after: next })}>
+            Next matches</button>`}
       </form>
-      ${problem && html`<p class="none alarm" role="alert">${plain(problem)}</p>`}
+      ${problem && html`<p class="none alarm" role="alert">${told(problem)}</p>`}
       ${found?.length > 0 && html`
         <${Results} found=${rows} order=${order} onSort=${by => ask({ where: asked.text, order: by })} />`}
     </section>`;

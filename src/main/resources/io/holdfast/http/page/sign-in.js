@@ -4,6 +4,8 @@ import { html, useState } from './preact.js';
 const INSECURE = 'Browsers allow signing in only on https pages and on this machine (http://localhost). '
   + 'Use https, or forward the port with ssh.';
 
+export const withoutOverview = ({ user }) => `${user} may not look at this page. That needs the permission overview.`;
+
 export function SignIn({ problem: before, onSignIn }) {
   const [problem, setProblem] = useState(isSecureContext ? before : INSECURE);
   const [busy, setBusy] = useState(false);
@@ -15,7 +17,7 @@ export function SignIn({ problem: before, onSignIn }) {
     try {
       const me = await signIn(user.trim(), key.trim());
       if (!me.may.includes('overview')) {
-        throw new Error(`${me.user} may not look at this page. That needs the permission overview.`);
+        throw new Error(withoutOverview(me));
       }
       onSignIn(me);
     } catch (error) {

@@ -1,43 +1,34 @@
 /** The state of one actor as it changes, and the form that edits it. */
-import { Ask } from './act.js';
+import { Act, Ask, Missing } from './act.js';
+import { useAnswer } from './asking.js';
 import { StoredForm } from './contents.js';
 import { ActorEntries } from './entries.js';
 import { compact, cut, differences, indented, parse, readable, withChanges } from './exact.js';
 import { actorAddress, exactly } from './host.js';
-import { ObjectName, plain } from './names.js';
+import { Long } from './long.js';
+import { ObjectName, Problem, plain } from './names.js';
 import { OF_FIELDS, ownFields } from './own-fields.js';
-import { html, useContext, useEffect, useRef, useState } from './preact.js';
+import { needing, usePermitted } from './permitted.js';
+import { html, useContext, useState } from './preact.js';
 import { counted } from './words.js';
 
-const LONGEST_PART = 4000;
+const MEND = 'mend_state';
 const LONGEST_CHANGE = 600;
 const MOST_CHANGES = 100; // that one question shows; nobody confirms what they cannot see
 
 /**
- * Asks again each time that `time` changes, so a busy actor costs no more than a quiet one.
+ * Asks again with each overview, so a busy actor costs no more than a quiet one.
  *
  * @returns {{now: ?{number: string, version: string, state: ?Map, entries: ?Map}, problem: ?string}}
  */
-function useStored(name, time) {
-  const [known, setKnown] = useState({});
-  const asking = useRef(false);
-  useEffect(() => {
-    if (asking.current || known.refused) {
-      return;
-    }
-    asking.current = true;
-    exactly('GET', actorAddress(name, 'state', { tagged: true })).then(text => {
-      if (text !== known.text || known.problem) {
-        const { number, version, state, entries } = Object.fromEntries(parse(text));
-        setKnown({ text, now: { number, version, entries, state: state === 'null' ? null : state } });
-      }
-    }, ({ message, status }) => setKnown({ ...known, problem: message, refused: status >= 400 && status < 500 }))
-      .finally(() => {
-        asking.current = false;
-      });
-  }, [time]);
-  return known;
-}
+const useStored = name => useAnswer(async before => {
+  const text = await exactly('GET', actorAddress(name, 'state', { tagged: true }));
+  if (text === before.text) {
+    return { text, now: before.now };
+  }
+  const { number, version, state, entries } = Object.fromEntries(parse(text));
+  return { text, now: { number, version, entries, state: state === 'null' ? null : state } };
+}, [], 0);
 
 /** @param {import('./exact.js').Difference} _ */
 function Change({ path, before, after }) {
@@ -67,8 +58,8 @@ function stateIn(text) {
   return state;
 }
 
-/** @param {{name: string, now: object, onClose: function}} _ the draft is of the state that was there at first */
-function Editor({ name, now, onClose }) {
+/** @param {{name: string, now: object, permit: object, onClose: function}} _ the draft is of the first `now` */
+function Editor({ name, now, permit, onClose }) {
   const ask = useContext(Ask);
   const [base, setBase] = useState(now);
   const [text, setText] = useState(() => indented(now.state));
@@ -82,7 +73,7 @@ function Editor({ name, now, onClose }) {
       setProblem(message);
     }
   };
-  const save = state => exactly('POST', 'api/host/mend_state?convert=true', compact(new Map(Object.entries({
+  const save = state => exactly('POST', `api/host/${MEND}?convert=true`, compact(new Map(Object.entries({
     actor: JSON.stringify(name), number: base.number, version: base.version, state,
   })))).then(onClose, error => {
     throw error.code !== 'StaleToken' ? error : new Error('The state has changed meanwhile, so nothing was saved. '
@@ -95,7 +86,7 @@ function Editor({ name, now, onClose }) {
     ask({
       verb: 'Save',
       question: html`Make ${counted(changes.length, 'change', 'changes')} to <${ObjectName} name=${name} />?`,
-      effects: [...changes.map(change => html`<${Change} ...${change} />`), 'No operation of the actor runs.'],
+      effects: [...changes.map(change => html`<${Change} ...${change} />`), 'None of its operations runs.'],
       run: () => save(state),
       done: html`The state of <${ObjectName} name=${name} /> is saved.`,
     });
@@ -111,20 +102,21 @@ function Editor({ name, now, onClose }) {
     ${isOld && html`<p class="alarm changed" role="status">${now.state
       ? 'The state has changed since you began, so this draft cannot be saved as it is.'
       : 'The state was deleted since you began.'}</p>`}
-    ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+    <${Problem} text=${problem} />
     <div class="acts">
       ${isOld && now.state && html`<button class="act" onClick=${move}>Move my changes to the new state</button>`}
-      <button class="act yes" onClick=${review}>Review changes</button>
+      <${Act} action=${{ verb: 'Review changes', ...permit }} onClick=${review} />
       <button class="act" onClick=${onClose}>Cancel</button>
     </div>`;
 }
 
 /**
- * @param {{name: string, time: number, isSure: boolean, isPerKey: boolean}} _ without `isSure`, the name may not be
- *     that of an actor. The permission to mend goes by the actor, so the host is left to refuse
+ * @param {{name: string, isSure: boolean, isPerKey: boolean}} _ without `isSure`, the name may not be that of an
+ *     actor
  */
-export function ActorState({ name, time, isSure, isPerKey }) {
-  const { now, problem } = useStored(name, time);
+export function ActorState({ name, isSure, isPerKey }) {
+  const { now, problem } = useStored(name);
+  const permit = needing(usePermitted([name], [MEND])(name), MEND);
   const [edits, setEdits] = useState(false);
   const [showsStored, setShowsStored] = useState(false);
   const hasFields = isPerKey && now?.state && now.version === OF_FIELDS;
@@ -132,13 +124,15 @@ export function ActorState({ name, time, isSure, isPerKey }) {
   return (isSure || now) && html`
     <div class="state">
       <h3>State ${now?.state && html`<small class="soft">version ${now.version}, number ${now.number}</small>`}</h3>
-      ${problem && html`<p class="alarm" role="alert">${problem}</p>`}
+      <${Problem} text=${problem} />
       ${now && !now.state && html`<p class="soft">It has no stored state.</p>`}
       ${shown && html`<dl>${[...shown].map(([key, value]) => html`
-        <dt><bdi>${plain(key)}</bdi></dt><dd class="json">${cut(readable(value), LONGEST_PART)}</dd>`)}</dl>`}
+        <dt><bdi>${plain(key)}</bdi></dt><dd class="json"><${Long} text=${readable(value)} /></dd>`)}</dl>`}
       ${hasFields && html`<${StoredForm} isOn=${showsStored} onChange=${setShowsStored} />`}
-      ${edits ? html`<${Editor} name=${name} now=${now} onClose=${() => setEdits(false)} />` : now?.state
-        && html`<div class="acts"><button class="act" onClick=${() => setEdits(true)}>Edit</button></div>`}
+      ${now && edits ? html`<${Editor} name=${name} now=${now} permit=${permit} onClose=${() => setEdits(false)} />`
+        : now?.state && html`
+          <div class="acts"><${Act} action=${{ verb: 'Edit', ...permit }} onClick=${() => setEdits(true)} /></div>`}
+      ${now?.state && html`<${Missing} actions=${[permit]} />`}
     </div>
     ${now?.entries && html`<${ActorEntries} actor=${name} sizes=${now.entries} number=${now.number} />`}`;
 }

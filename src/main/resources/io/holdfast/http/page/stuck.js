@@ -1,18 +1,21 @@
 /** What is stuck: a sentence each, and what can be done about it. */
 import { Act, Missing } from './act.js';
-import { abort, endSession } from './actions.js';
+import { ABORT, abort, endSession } from './actions.js';
 import { html } from './preact.js';
 import { Name, ObjectName, Sentence, calledOr, objectAddress } from './names.js';
+import { usePermitted } from './permitted.js';
 import { findingOf } from './reasons.js';
 import { duration } from './words.js';
 
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
-function remedies({ objects, clients }, kind, overview, names, me) {
-  if (kind === 'actor_hangs' || kind === 'method_hangs' || kind === 'deadlock' && !clients.length) {
-    return [abort(objects[0])];
-  }
+function hangs(trouble) {
+  const { kind } = findingOf(trouble);
+  return kind === 'actor_hangs' || kind === 'method_hangs' || kind === 'deadlock' && !trouble.clients.length;
+}
+
+function endings({ clients }, kind, overview, names, me) {
   return HOLDERS.has(kind) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];
 }
 
@@ -32,11 +35,14 @@ function Since({ finding: { label, age }, ms }) {
 }
 
 export function Stuck({ overview, names, me }) {
+  const mayOn = usePermitted(overview.stuck.filter(hangs).map(({ objects }) => objects[0]), [ABORT]);
   if (!overview.stuck.length) {
     return null;
   }
   const findings = overview.stuck.map(findingOf);
-  const actions = overview.stuck.map((trouble, at) => remedies(trouble, findings[at].kind, overview, names, me));
+  const actions = overview.stuck.map((trouble, at) => hangs(trouble)
+    ? [abort(trouble.objects[0], mayOn(trouble.objects[0]))]
+    : endings(trouble, findings[at].kind, overview, names, me));
   return html`
     <section aria-label="What is stuck, and why">
       <ul class="reasons">${overview.stuck.map((trouble, at) => html`

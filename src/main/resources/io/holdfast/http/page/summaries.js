@@ -5,11 +5,10 @@
  *     items?: number, calls?: number, moved?: {ago_ms: number, text: string}, atMs: number, rate?: number}} Summary
  */
 import { post } from './host.js';
-import { counted, figure } from './words.js';
+import { byteSize, counted } from './words.js';
 
 const MEANT_TO_LAST = new Set(['durable', 'per_key', 'actor']);
 const WITH_ITEMS = new Set(['dict', 'list', 'set', 'array', 'namespace', 'queue', 'joinable_queue', 'topic']);
-const UNITS = ['bytes', 'KiB', 'MiB'];
 
 /**
  * A host only counts calls, so the rate needs an earlier count. That begins anew when the object moves.
@@ -43,8 +42,7 @@ export const kindOf = ({ kind }) => kind === 'in_worker' ? 'in a worker' : kind.
 /** @param {Summary} _ */
 export function sizeOf({ name, type, bytes, items }) {
   if (bytes !== undefined) {
-    const unit = Math.min(UNITS.length - 1, Math.floor(Math.log2(bytes) / 10));
-    return `${unit ? figure(bytes / 1024 ** unit) : bytes} ${UNITS[unit]}`;
+    return byteSize(bytes);
   }
   if (items === undefined || !items && !WITH_ITEMS.has(type) && name !== `${type}/`) {
     return '';

@@ -41,6 +41,14 @@ export const wordsFor = (count, one, many) => count === 1 ? one : many;
 /** 1 caller waits, 2 callers wait */
 export const counted = (count, one, many) => `${number(count)} ${wordsFor(count, one, many)}`;
 
+const UNITS = ['KiB', 'MiB', 'GiB', 'TiB'];
+
+/** 512 bytes, 1.5 KiB or 1 MiB. It takes the next unit before a figure would need a K of its own. */
+export function byteSize(bytes) {
+  const unit = UNITS.findLastIndex((name, at) => Math.round(bytes / 1024 ** at) >= 1000);
+  return unit < 0 ? counted(bytes, 'byte', 'bytes') : `${figure(bytes / 1024 ** (unit + 1))} ${UNITS[unit]}`;
+}
+
 function shareOfOwn(permitted, all) {
   if (permitted === 0) {
     return 'none of its own operations';
