@@ -170,9 +170,9 @@ public final class Metrics {
     }
   }
 
-  /** The number of calls so far. */
+  /** The number of calls so far, without those that only look at an object or manage it. */
   long calls() {
-    return types.values().stream().mapToLong(TypeMeter::calls).sum();
+    return types.values().stream().mapToLong(TypeMeter::callsOfClass).sum();
   }
 
   /** The number of failed calls so far. */

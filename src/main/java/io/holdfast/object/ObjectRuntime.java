@@ -369,7 +369,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     }
     OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
     if (own != null) {
-      if (!Inspections.include(call, own)) {
+      if (!Inspections.include(call, live.type.model())) {
         used();
       }
       return live.type.model().overloadOf(own, call.arguments());

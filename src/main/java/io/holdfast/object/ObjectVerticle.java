@@ -9,6 +9,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
+import io.holdfast.model.call.Inspections;
 import io.holdfast.object.instance.StandingInstance;
 import io.holdfast.object.instance.StorageNeeds;
 import io.holdfast.object.loop.CallbackOrder;
@@ -294,6 +295,10 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock,
 
   private void turn(Call call) {
     count(); // a call from this event loop overtakes the task that brings new quotas
+    if (Inspections.include(call, runtime.type().model())) {
+      runtime.call(call);
+      return;
+    }
     meter.called(call.operation());
     if ((++turns & TIMED_OF - 1) != 0) {
       runtime.call(call);

@@ -113,6 +113,8 @@ class ObjectSummariesTest extends HttpHost {
     await(host().create("counter", "visits", DictValue.of()));
     program().call("/api/objects/visits/get?inspect=true", "[]");
     assertThat(summary("visits").getInteger("calls")).isZero();
+    assertThat(program().get("/metrics").toString().lines().filter(line -> line.contains("type=\"counter\"")))
+        .isNotEmpty().noneMatch(line -> line.contains("operation=\"get\""));
     program().call("/api/objects/visits/set?inspect=true", "[1]");
     program().call("/api/objects/visits/get", "[]");
     assertThat(summary("visits").getInteger("calls")).isEqualTo(2);

@@ -162,10 +162,6 @@ public final class TypeMeter implements CallMeter {
     objects.add(more);
   }
 
-  public long calls() {
-    return (long) operations.values().stream().mapToDouble(meter -> meter.calls.count()).sum();
-  }
-
   /** Without those that only look at an object or manage it, such as those of the dashboard. */
   public long callsOfClass() {
     return (long) operations.values().stream()

@@ -3,6 +3,7 @@ package io.holdfast.model.call;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -23,7 +24,8 @@ public final class Inspections {
   }
 
   /** A call that may change its object is never an inspection, whatever its caller says. */
-  public static boolean include(Call call, OperationModel operation) {
-    return operation.reads() && HOLDER.equals(call.caller().holder());
+  public static boolean include(Call call, TypeModel type) {
+    return HOLDER.equals(call.caller().holder()) && type.find(call.operation()) instanceof OperationModel own
+        && own.reads();
   }
 }
