@@ -1,7 +1,5 @@
 package io.holdfast.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.holdfast.host.KeptHost;
 import io.holdfast.kit.LongTest;
 import java.net.URL;
