@@ -3,6 +3,7 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.host.backup.JournalExport;
 import io.holdfast.host.backup.JournalImport;
@@ -186,6 +187,8 @@ class ExportedHistoryTest {
     writeHistory();
     String export = export(directory, "original", BuiltInTypes.all(), true);
     assertThat(export).contains("\"removed\":[[");
+    assertThatThrownBy(() -> export(directory, "original", List.of(), true)).as("without the classes")
+        .hasMessageContaining("has not confirmed").hasMessageContaining("--deploy");
     importInto("divided", export, 3);
     assertThat(export(directory, "divided", BuiltInTypes.all(), true)).isEqualTo(export);
     importInto("imported", export, 1);

@@ -202,6 +202,7 @@ public final class JournalExport {
       for (Answer answer : object.answers()) {
         if (answer.session().equals(client.progress().session()) && mayAskFor(client.progress(), answer.callId())
             && (withSessions || answer.removed() != null)) { // what it has removed goes back after the import
+          requireKnownRemoval(object, answer);
           sink.write(new AnswerLine(answer, null));
         }
       }
@@ -212,6 +213,16 @@ public final class JournalExport {
           answer.failure()), null));
     }
     object.encodeTo(fact -> sink.write(new FactLine(fact)));
+  }
+
+  /** Only the class of an object can say what the facts of a turn have removed. */
+  private void requireKnownRemoval(Captured object, Answer answer) throws BadJournal {
+    if (answer.removed() != null && answer.removed().count() > 0
+        && answer.callId() >= floors.getOrDefault(answer.session(), 0L)) {
+      throw new BadJournal("'" + object.made().object() + "' has given out an item that its client has not confirmed, "
+          + "and only the class of the type " + object.made().type() + " can put it back; export with --classpath and "
+          + "--deploy, or leave the object out (--without NAME)");
+    }
   }
 
   private static boolean mayAskFor(Progress session, long call) {

@@ -51,7 +51,12 @@ public final class StoredObject {
   }
 
   /** The object as part of a new snapshot. It keeps all its facts, because only its class could combine them. */
-  public synchronized Captured capture() {
+  public Captured capture() {
+    return capture(false);
+  }
+
+  /** @param showsRemovals whether an answer keeps the place in its turn of what its call has removed */
+  public synchronized Captured capture(boolean showsRemovals) {
     List<Progress> sessions = new ArrayList<>();
     List<Long> latest = new ArrayList<>();
     List<Answer> answers = new ArrayList<>();
@@ -67,7 +72,8 @@ public final class StoredObject {
           answer.callId() == received.callId() && answer.session().equals(received.session()) // nothing goes back
               ? new Answer(answer.session(), answer.callId(), answer.result(), answer.failure()) : answer));
       turn.answers().stream().filter(answer -> !answer.isReceived()).forEach(answer -> // only the class could say more
-          answers.add(new Answer(answer.session(), answer.callId(), answer.result(), answer.failure())));
+          answers.add(showsRemovals ? answer
+              : new Answer(answer.session(), answer.callId(), answer.result(), answer.failure())));
       for (Progress one : turn.sessions()) {
         note(one, sessions, latest);
       }
