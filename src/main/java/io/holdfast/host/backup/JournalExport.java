@@ -220,8 +220,8 @@ public final class JournalExport {
     if (answer.removed() != null && answer.removed().count() > 0
         && answer.callId() >= floors.getOrDefault(answer.session(), 0L)) {
       throw new BadJournal("'" + object.made().object() + "' has given out an item that its client has not confirmed, "
-          + "and only the class of the type " + object.made().type() + " can put it back; export with --classpath and "
-          + "--deploy, or leave the object out (--without NAME)");
+          + "and only the class of the type " + object.made().type() + " can put it back; repeat the command with "
+          + "--classpath and --deploy");
     }
   }
 
