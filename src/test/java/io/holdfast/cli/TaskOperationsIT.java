@@ -109,7 +109,10 @@ class TaskOperationsIT {
         BOTH_RUN.complete();
       }
       return Future.fromCompletionStage(BOTH_RUN.future().toCompletionStage(), vertx.getOrCreateContext())
-          .compose(both -> ask(Till.class, other, Till::stage));
+          .compose(both -> ask(Till.class, other, Till::stage)).map(stage -> {
+            setState(new State("saw " + stage));
+            return stage;
+          });
     }
 
     @Override
@@ -153,11 +156,14 @@ class TaskOperationsIT {
   }
 
   @Test
-  void topNamesActorsThatAskEachOther() throws Exception {
+  void actorsThatAskEachOtherRunOneAfterTheOther() throws Exception {
     try (TestHost host = start()) {
       host.call("till/1", "meet", "b");
-      until("top names the deadlock", () -> String.join(" ", host.run("top", "--once").out())
-          .contains("Deadlock. till/1 waits in compare for till/b; till/b waits in compare for till/1."));
+      until("both have compared", () -> Stream.of("till/1", "till/b").allMatch(till ->
+          host.call(till, "stage").contains("saw")));
+      assertThat(Stream.of("till/1", "till/b").map(till -> host.call(till, "stage").replace("\"", "")))
+          .containsExactlyInAnyOrder("saw new", "saw saw new");
+      assertThat(String.join(" ", host.run("top", "--once").out())).doesNotContain("Deadlock");
     }
   }
 }
