@@ -42,6 +42,7 @@ class OverviewModelTest {
     int waitsFor;
     long waitsSinceMs;
     long lastCallMs;
+    long servedMs; // it could not call before its wait had ended
 
     Program(long number, long nowMs) {
       session = String.format("%08d%08d", number, 0);
@@ -149,6 +150,7 @@ class OverviewModelTest {
       if (program.waiting != null && program.waiting.isAnswered()) {
         program.holds.put(program.waitsFor, program.waiting.operation().replace("acquire", "release"));
         program.waiting = null;
+        program.servedMs = nowMs;
       }
     }
   }
@@ -225,7 +227,7 @@ class OverviewModelTest {
       int object = i;
       List<Program> holders = programs.stream().filter(program -> program.holds.containsKey(object)).toList();
       long hung = holders.stream().filter(program -> program.waiting == null
-          && nowMs - program.lastCallMs >= THRESHOLDS.silentMs()).count();
+          && nowMs - Math.max(program.lastCallMs, program.servedMs) >= THRESHOLDS.silentMs()).count();
       boolean waited = programs.stream().anyMatch(program -> program.waiting != null && program.waitsFor == object
           && nowMs - program.waitsSinceMs >= THRESHOLDS.silentMs());
       if (waited && (types.get(object).equals("semaphore") ? hung == holders.size() : hung > 0)) {
