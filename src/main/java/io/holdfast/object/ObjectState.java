@@ -17,6 +17,7 @@ import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,16 @@ final class ObjectState {
   private final Turn turn;
   private Set<String> references; // as of the fact referencesAt; null until they are asked for
   private long referencesAt;
+  private AwaitingFacts awaiting; // null unless the facts of a snapshot are being replayed
+
+  /**
+   * The answers of a snapshot that was written without the object's class. They point to the facts that have removed
+   * their items, so they are taken over after those.
+   *
+   * @param ways how to put back what each fact so far has removed
+   */
+  private record AwaitingFacts(Kept kept, int facts, List<BooleanSupplier> ways) {
+  }
 
   ObjectState(LiveObject live, ObjectSessions sessions, Turn turn) {
     this.live = live;
@@ -109,18 +120,33 @@ final class ObjectState {
   /** Takes over what a snapshot says besides facts. */
   void replay(Kept kept) {
     turn.replayed(kept.factNumber());
-    sessions.replay(kept.sessions(), kept.latest(), kept.answers(), List.of());
+    awaiting = new AwaitingFacts(kept, kept.answers().stream().map(JournalRecord.Answer::removed)
+        .filter(Objects::nonNull).mapToInt(removed -> removed.from() + removed.count()).max().orElse(0),
+        new ArrayList<>());
+    replayAnswersIfDue();
+  }
+
+  private void replayAnswersIfDue() {
+    if (awaiting instanceof AwaitingFacts(Kept kept, int facts, List<BooleanSupplier> ways) && ways.size() >= facts) {
+      awaiting = null;
+      sessions.replay(kept.sessions(), kept.latest(), kept.answers(), ways);
+    }
   }
 
   /** Applies facts of a snapshot or a checkpoint. */
   void replay(List<byte[]> facts) {
     for (byte[] fact : facts) {
       FactPage.Link link = live.pager == null || live.hasEnded() ? null : FactPage.Link.in(fact);
+      List<BooleanSupplier> ways = awaiting == null ? null : awaiting.ways;
       if (link == null) {
-        replayEncoded(fact, null);
+        replayEncoded(fact, ways);
       } else {
         ((PagedObject) live.object).restorePage(live.pager.restore(link), link.index());
+        if (ways != null) {
+          ways.add(null);
+        }
       }
+      replayAnswersIfDue();
     }
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.host.backup.JournalExport;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.session.Session;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
@@ -23,6 +24,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,5 +203,35 @@ class ExportedHistoryTest {
         assertThat(items).containsExactlyInAnyOrderElementsOf(restarted.get(type)));
     assertThat(export(directory, "imported", List.of(), true)).as("without the classes, nothing goes back twice")
         .doesNotContain("\"removed\":[[");
+  }
+
+  @Test
+  void snapshotsOfAHostWithoutTheClassesKeepWhatWasNotConfirmed() throws IOException {
+    writeHistory();
+    String export = export(directory, "original", BuiltInTypes.all(), true);
+    importInto("imported", export, 1);
+    snapshotWithoutTheClasses();
+    snapshotWithoutTheClasses();
+    assertThatThrownBy(() -> export(directory, "original", List.of(), true)).hasMessageContaining("has not confirmed");
+    assertThat(itemsAtLast("original", true)).isEqualTo(itemsAtLast("imported", true));
+  }
+
+  private void snapshotWithoutTheClasses() {
+    Path journal = directory.resolve("original/journal");
+    List<ObjectType> others = BuiltInTypes.all().stream().filter(type -> !TYPES.contains(type.name())).toList();
+    List<Path> before = snapshots(journal);
+    try (KeptHost host = KeptHost.start(new JournalOptions(journal).setSnapshotBytes(1).setSnapshotRecords(1),
+        new HostOptions().setTypes(others))) {
+      until("a new snapshot", () -> {
+        host.make("counter", "passing").call("passing", "drop");
+        return !before.containsAll(snapshots(journal));
+      });
+    }
+  }
+
+  private static List<Path> snapshots(Path journal) {
+    return Stream.of(journal.resolve("raft").toFile().listFiles(File::isDirectory))
+        .flatMap(log -> Stream.of(new File(log, "sm").listFiles((in, name) -> name.matches("snapshot\\.[\\d_]+"))))
+        .map(File::toPath).toList();
   }
 }

@@ -22,10 +22,10 @@ public final class KeptHost implements AutoCloseable {
   private final DiskJournal journal;
   private final Host host;
 
-  private KeptHost(JournalOptions options) {
+  private KeptHost(JournalOptions options, HostOptions ofHost) {
     journal = DiskJournal.open(options,
         DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
-    host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
+    host = await(Host.start(vertx, ofHost.setJournal(journal)));
   }
 
   /** A host whose wall clock stands at this time, so that nothing expires while stored files grow old. */
@@ -52,7 +52,11 @@ public final class KeptHost implements AutoCloseable {
   }
 
   public static KeptHost start(JournalOptions options) {
-    return new KeptHost(options);
+    return start(options, new HostOptions());
+  }
+
+  public static KeptHost start(JournalOptions options, HostOptions ofHost) {
+    return new KeptHost(options, ofHost);
   }
 
   public Host host() {

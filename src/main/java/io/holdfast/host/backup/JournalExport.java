@@ -200,7 +200,7 @@ public final class JournalExport {
     }
     for (ProgressLine client : clients) {
       for (Answer answer : object.answers()) {
-        if (answer.session().equals(client.progress().session()) && mayAskFor(client.progress(), answer.callId())
+        if (answer.session().equals(client.progress().session()) && !client.progress().covers(answer.callId())
             && (withSessions || answer.removed() != null)) { // what it has removed goes back after the import
           requireKnownRemoval(object, answer);
           sink.write(new AnswerLine(answer, null));
@@ -223,10 +223,6 @@ public final class JournalExport {
           + "and only the class of the type " + object.made().type() + " can put it back; repeat the command with "
           + "--classpath and --deploy");
     }
-  }
-
-  private static boolean mayAskFor(Progress session, long call) {
-    return call >= session.floor() || session.open() != null && Arrays.binarySearch(session.open(), call) >= 0;
   }
 
   // ---------------------------------------------------------------- when all are read

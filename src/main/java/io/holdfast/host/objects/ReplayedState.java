@@ -294,16 +294,12 @@ public final class ReplayedState {
     restored.clear();
     table.inOrder(names, actor -> {
       while (!byName.isEmpty() && byName.firstKey().compareTo(actor.made().object()) < 0) {
-        taker.accept(forExport(byName.pollFirstEntry().getValue()));
+        taker.accept(byName.pollFirstEntry().getValue().capture());
       }
       taker.accept(actor);
     });
     while (!byName.isEmpty()) {
-      taker.accept(forExport(byName.pollFirstEntry().getValue()));
+      taker.accept(byName.pollFirstEntry().getValue().capture());
     }
-  }
-
-  private static Captured forExport(RestoredObject object) {
-    return object instanceof RestoredObject.Dormant dormant ? dormant.stored().capture(true) : object.capture();
   }
 }

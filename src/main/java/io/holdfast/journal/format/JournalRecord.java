@@ -3,8 +3,10 @@ package io.holdfast.journal.format;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What a journal stores. Each record is stored as a whole or not at all, and in the order in which it was appended. */
@@ -101,14 +103,22 @@ public sealed interface JournalRecord
     public boolean isReceived() {
       return result == null && failure == null;
     }
+
+    /** The same answer where so many facts come before those of its turn. */
+    public Answer afterFacts(int earlier) {
+      return removed == null || removed.count == 0 ? this
+          : new Answer(session, callId, result, failure,
+              new Removed(earlier + removed.from, removed.count, removed.facts));
+    }
   }
 
   /**
    * What a call has removed. It goes back if the session ends before it has confirmed the answer.
    *
-   * @param from the first of the facts that removed it, from 0 in the turn of the call
+   * @param from the first of the facts that removed it, from 0 in the turn of the call, or among the facts that a
+   *     snapshot has of the object
    * @param count how many facts that may have been
-   * @param facts in a snapshot, which has no turns: what the object takes back, encoded; empty in a turn
+   * @param facts what the object takes back, encoded, where the facts that removed it are not at hand
    */
   record Removed(int from, int count, List<byte[]> facts) {
   }
@@ -120,5 +130,25 @@ public sealed interface JournalRecord
    * @param open the open calls below the floor, ascending; null for none
    */
   record Progress(String session, long floor, long[] open) {
+    /** Whether the session has acknowledged the answer of that call. */
+    public boolean covers(long callId) {
+      return callId < floor && (open == null || Arrays.binarySearch(open, callId) < 0);
+    }
+
+    /** Covers what either of the two covers. */
+    public Progress union(Progress other) {
+      return other.floor > floor ? other.union(this)
+          : new Progress(session, floor, stillOpen(open, other.open, other.floor));
+    }
+
+    /** Merges two acknowledgements: returns the calls that are unanswered in both. */
+    public static long[] stillOpen(long[] openOfHigher, long[] openOfLower, long lowerFloor) {
+      if (openOfHigher == null || openOfHigher[0] >= lowerFloor || Arrays.equals(openOfHigher, openOfLower)) {
+        return openOfHigher;
+      }
+      long[] both = LongStream.of(openOfHigher).filter(number -> number >= lowerFloor
+          || openOfLower != null && Arrays.binarySearch(openOfLower, number) >= 0).toArray();
+      return both.length == 0 ? null : both;
+    }
   }
 }

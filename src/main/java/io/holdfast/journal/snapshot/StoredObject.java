@@ -50,13 +50,11 @@ public final class StoredObject {
     turns.forEach(records);
   }
 
-  /** The object as part of a new snapshot. It keeps all its facts, because only its class could combine them. */
-  public Captured capture() {
-    return capture(false);
-  }
-
-  /** @param showsRemovals whether an answer keeps the place in its turn of what its call has removed */
-  public synchronized Captured capture(boolean showsRemovals) {
+  /**
+   * The object as part of a new snapshot. It keeps all its facts, because only its class could combine them. For the
+   * same reason, an unconfirmed answer points to the facts that have removed its item.
+   */
+  public synchronized Captured capture() {
     List<Progress> sessions = new ArrayList<>();
     List<Long> latest = new ArrayList<>();
     List<Answer> answers = new ArrayList<>();
@@ -67,13 +65,12 @@ public final class StoredObject {
       answers.addAll(kept.answers());
     }
     for (Turn turn : turns) {
-      all.addAll(turn.facts());
       turn.answers().stream().filter(Answer::isReceived).forEach(received -> answers.replaceAll(answer ->
           answer.callId() == received.callId() && answer.session().equals(received.session()) // nothing goes back
               ? new Answer(answer.session(), answer.callId(), answer.result(), answer.failure()) : answer));
-      turn.answers().stream().filter(answer -> !answer.isReceived()).forEach(answer -> // only the class could say more
-          answers.add(showsRemovals ? answer
-              : new Answer(answer.session(), answer.callId(), answer.result(), answer.failure())));
+      turn.answers().stream().filter(answer -> !answer.isReceived())
+          .forEach(answer -> answers.add(answer.afterFacts(all.size())));
+      all.addAll(turn.facts());
       for (Progress one : turn.sessions()) {
         note(one, sessions, latest);
       }
@@ -84,9 +81,7 @@ public final class StoredObject {
   private static void note(Progress progress, List<Progress> sessions, List<Long> latest) {
     for (int i = 0; i < sessions.size(); i++) {
       if (sessions.get(i).session().equals(progress.session())) {
-        if (progress.floor() > sessions.get(i).floor()) {
-          sessions.set(i, progress);
-        }
+        sessions.set(i, sessions.get(i).union(progress));
         return;
       }
     }

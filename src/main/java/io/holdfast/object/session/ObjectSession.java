@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -170,7 +169,7 @@ public final class ObjectSession {
    */
   void advance(long newFloor, long[] newOpen) {
     if (open != null || newOpen != null) {
-      open = newFloor > floor ? stillOpen(newOpen, open, floor) : stillOpen(open, newOpen, newFloor);
+      open = newFloor > floor ? Progress.stillOpen(newOpen, open, floor) : Progress.stillOpen(open, newOpen, newFloor);
     } else if (newFloor <= floor) {
       return;
     }
@@ -178,16 +177,6 @@ public final class ObjectSession {
     while (!answers.isEmpty() && isRead(answers.peek().callId)) {
       hasNews |= answers.poll().toConfirm;
     }
-  }
-
-  /** Merges two acknowledgements: returns the calls that are unanswered in both. */
-  private static long[] stillOpen(long[] openOfHigher, long[] openOfLower, long lowerFloor) {
-    if (openOfHigher == null || openOfHigher[0] >= lowerFloor || Arrays.equals(openOfHigher, openOfLower)) {
-      return openOfHigher;
-    }
-    long[] both = LongStream.of(openOfHigher).filter(number -> number >= lowerFloor
-        || openOfLower != null && Arrays.binarySearch(openOfLower, number) >= 0).toArray();
-    return both.length == 0 ? null : both;
   }
 
   /** Drops every acknowledged answer, also those behind one that is not acknowledged. */
