@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A network of hosts on this machine, whose packets can be lost. Each host has a network namespace of its own, and this
@@ -20,6 +21,7 @@ public final class HostNetwork implements AutoCloseable {
   private static final String SWITCH = "switch";
   private static final int US = 100;
   private static final long COMMAND_S = 20;
+  private static final AtomicBoolean IS_FENCED = new AtomicBoolean();
 
   private final int hosts;
   private final long process = ProcessHandle.current().pid();
@@ -68,7 +70,17 @@ public final class HostNetwork implements AutoCloseable {
     }
   }
 
+  /** A client that outlives the network would otherwise send its retries through the machine's default route. */
+  private void keepPacketsHere() {
+    String route = "unreachable " + subnet + "0/24 metric 1000";
+    if (IS_FENCED.compareAndSet(false, true)) {
+      ip("route replace " + route);
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> ip("route del " + route)));
+    }
+  }
+
   private void build() {
+    keepPacketsHere();
     ip("netns add " + space(SWITCH));
     ip("-n " + space(SWITCH) + " link add br0 type bridge");
     ip("-n " + space(SWITCH) + " link set br0 up");

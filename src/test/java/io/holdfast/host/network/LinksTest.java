@@ -197,7 +197,7 @@ class LinksTest {
     second.dial(first);
     untilLinked(first, second);
     LinkedNode program = new LinkedNode("program", new ClusterOptions(OURS).addSeed("localhost:"
-        + (first.port() - 660)).addSeed("10.0.0.1-9"), false);
+        + (first.port() - 660)).addSeed("127.0.0.1-9"), false);
     assertThat(ask(program.links::hasTriedAll)).isFalse();
     program.tick(1);
 
