@@ -10,7 +10,9 @@ import io.holdfast.actor.Campaign;
 import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.KeptHost;
+import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.Entry;
@@ -29,6 +31,7 @@ import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
@@ -228,19 +231,35 @@ class RestartHeapIT {
     assertThat(host.log()).doesNotContain("OutOfMemory");
   }
 
-  /** An actor in use is in the heap with its whole outbox, so a few large ones need more of it. */
-  @ParameterizedTest
-  @CsvSource({TEXTS + ", 1, 50000, -Xmx80m", "15, 4200, 1000, -Xmx128m"})
+  @Test
   @ReleaseTest
-  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, String options) throws Exception {
+  void tasksOutlastAnOutageOfTheMailServer() throws Exception {
     TestHost host = withActors();
-    String heap = JAVA + options;
-    SharedObjects first = start(host, heap);
-    for (int part = 0; part < each; part += 1_400) {
-      pile(first, Input.TASK, actors, Math.min(each, 1_400), bytes);
-    }
+    SharedObjects first = start(host, SMALL);
+    pile(first, Input.TASK, TEXTS, 1, 50_000);
 
-    assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), actors, each);
+    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), TEXTS, 1);
+  }
+
+  /**
+   * An actor in use is in the heap with its whole outbox. This heap is half of what the manual asks for, so the host
+   * refuses further tasks while nearly all actors are in use. A refused call must add none.
+   */
+  @Test
+  @ReleaseTest
+  void soDoThoseOfAFewLargeOutboxes() throws Exception {
+    TestHost host = withActors();
+    String heap = JAVA + "-Xmx128m";
+    SharedObjects first = start(host, heap);
+    NumberedJobs.call(3 * 15, 2, i -> pileWhenThereIsRoom(first.actor(Hoard.class, "" + i % 15), 1_400));
+
+    assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), 15, 3 * 1_400);
+  }
+
+  private static Future<Void> pileWhenThereIsRoom(Hoard hoard, int tasks) {
+    return hoard.pile(Input.TASK, tasks, 1_000).recover(why ->
+        why instanceof Unavailable && why.getMessage().endsWith(LocalObjects.SHORT_OF_MEMORY)
+            ? pileWhenThereIsRoom(hoard, tasks) : Future.failedFuture(why));
   }
 
   @ParameterizedTest
