@@ -88,6 +88,8 @@ class ClusterMembersTest {
     STARTED.get(0).setTimer(3_000, over -> cluster.changeClusterState(ClusterState.ACTIVE));
     Vertx late = join(options("the secret of them all"));
     assertThat(members(late).nodes()).hasSizeGreaterThan(1);
+    await(late.close(), "the end of the late host");
+    until("the late host has left", () -> cluster.getMembers().size() == 1);
   }
 
   @Test
