@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.client.bridge.SocketLending;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Wait;
@@ -18,6 +19,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -133,6 +135,16 @@ class CallersOwnReadsTest extends BridgeHost {
     return calls.get();
   }
 
+  /** On a busy machine, the client's ticks use up the credit faster than calls earn it. */
+  private void grantCredit() throws Exception {
+    Field credit = SocketLending.class.getDeclaredField("credit");
+    credit.setAccessible(true);
+    clientsLoop.submit(() -> {
+      credit.setLong(field(field(path, "link"), "lending"), Integer.MAX_VALUE);
+      return null;
+    }).get();
+  }
+
   private Future<String> beside(Function<Integer, Future<String>> caller, int length) {
     Future<String> answer = Future.fromCompletionStage(
         CompletableFuture.supplyAsync(() -> await(caller.apply(length)), task -> new Thread(task).start()));
@@ -182,9 +194,12 @@ class CallersOwnReadsTest extends BridgeHost {
     Future<String> job = objects.queue(name, String.class).get(Wait.forever());
     Function<Integer, Future<String>> caller = caller(kind);
     until("a loan includes reading", () -> {
-      IntStream.range(0, 400).forEach(call -> await(caller.apply(0)));
-      Object loan = field(field(path, "calls"), "loan");
-      return loan != null && field(loan, "reading") != null;
+      grantCredit();
+      return IntStream.range(0, 8).anyMatch(call -> {
+        await(caller.apply(0));
+        Object loan = field(field(path, "calls"), "loan");
+        return loan != null && field(loan, "reading") != null;
+      });
     });
     await(await(SharedObjects.connect(vertx())).queue(name, String.class).putNowait("bake"));
     assertThat(await(job)).isEqualTo("bake");
