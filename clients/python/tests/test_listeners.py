@@ -233,7 +233,8 @@ class ScriptedTest(unittest.TestCase):
     def test_only_a_poll_that_was_sent_after_the_answer_of_a_call_forgets_its_listener(self) -> None:
         nothing = {"stream": "s", "next": 0, "events": [], "held": []}
         self.client.on_listener_notice(self.heard.put)
-        adding = self.thread.submit(self.client.Bell().add, lambda: self.heard.put(threading.current_thread()))
+        bell = self.client.Bell()  # once nobody refers to it, the client sends a drop
+        adding = self.thread.submit(bell.add, lambda: self.heard.put(threading.current_thread()))
         self.host.next("$listeners").answer({"add": [{"position": 0, "name": "listener", "methods": ["run"]}]})
         self.host.next("$events").answer(nothing)
         calls = {call.op: call for call in (self.host.next(), self.host.next())}
