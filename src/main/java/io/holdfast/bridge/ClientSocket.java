@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import io.holdfast.wire.SlicedWrites;
 import io.holdfast.wire.VanishedPeers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -69,6 +70,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter {
   void open(Consumer<byte[]> input, Runnable closed) {
     receiver = input;
     VanishedPeers.notice(channel);
+    SlicedWrites.ifEncrypted(channel);
     channel.closeFuture().addListener(gone -> closed.run());
     if (ofVertx == null) {
       channel.pipeline().addLast(this);

@@ -11,7 +11,9 @@ import io.holdfast.model.Arguments;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
 import io.holdfast.wire.ConnectionLimiter;
+import io.holdfast.wire.SlicedWrites;
 import io.holdfast.wire.VanishedPeers;
+import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
@@ -155,7 +157,9 @@ public final class HttpEntrance {
   }
 
   private void connected(HttpConnection connection) {
-    VanishedPeers.notice(((HttpServerConnection) connection).channelHandlerContext().channel());
+    Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
+    VanishedPeers.notice(channel);
+    SlicedWrites.ifEncrypted(channel);
     HoldfastException full = limiter.enter();
     if (full != null) {
       limiter.refused(connection.remoteAddress().hostAddress(), "was refused: " + full);

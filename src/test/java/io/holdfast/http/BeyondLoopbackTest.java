@@ -3,25 +3,31 @@ package io.holdfast.http;
 import static io.holdfast.http.Program.KEY;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.TlsChannels.assertEncryptsInSlices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.kit.LongTest;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The entrance for other machines: with TLS, behind a proxy, and in the web server of an application. */
 @LongTest
@@ -59,6 +65,22 @@ class BeyondLoopbackTest extends HttpHost {
       Answer signedIn = with.prove(KEY, new JsonObject());
       assertThat(signedIn.headers().get("set-cookie")).contains("Secure");
       assertThat(with.get("/metrics").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void itEncryptsInSlices() throws Exception {
+    Certificates certificates = new Certificates(directory).own("sliced");
+    HttpEntrance http = entrance(new HttpOptions(KEY.getBytes()).setAddress("127.0.0.1", 0)
+        .setTls(certificates.certificate("sliced"), certificates.key("sliced")));
+    try (Program program = new Program(vertx(), http.port(), new HttpClientOptions().setSsl(true).setTrustAll(true)
+        .setVerifyHost(false))) {
+      program.get("/health/ready");
+      Set<?> strangers = (Set<?>) ReflectionSupport.tryToReadFieldValue(HttpEntrance.class
+          .getDeclaredField("strangers"), http).get();
+      Channel channel = ((HttpServerConnection) strangers.iterator().next()).channelHandlerContext().channel();
+      channel.pipeline().remove(HttpResponseEncoder.class); // it takes no plain bytes
+      assertEncryptsInSlices(channel);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.client.bridge;
 
+import io.holdfast.wire.SlicedWrites;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -38,6 +39,7 @@ public sealed interface HostSocket {
   record OverTcp(NetSocket socket, Consumer<Throwable> failed) implements HostSocket {
     @Override
     public void open(Consumer<Buffer> input, Runnable closed) {
+      SlicedWrites.ifEncrypted(place().channel());
       socket.handler(input::accept).closeHandler(gone -> closed.run()).exceptionHandler(failed::accept);
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host.network;
 
 import io.holdfast.host.link.Outbox;
+import io.holdfast.wire.SlicedWrites;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -151,6 +152,7 @@ final class LinkSocket extends SimpleChannelInboundHandler<ByteBuf> implements L
             context.fireChannelRead(bytes);
           }
         }).remove(preamble.handler());
+    SlicedWrites.ifEncrypted(channel);
   }
 
   /** Closes a connection on which no greeting comes. */

@@ -2,6 +2,7 @@ package io.holdfast.host.network;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.TlsChannels.assertEncryptsInSlices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.ClusterOptions;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +38,9 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Real sockets with TLS. The tests give the ticks and the time. */
 @LongTest
@@ -278,6 +283,18 @@ class LinksTest {
     sender.send(slow, text("again"));
     until("the last message", () -> slow.received.contains("again"));
     assertThat(slow.received).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void bothEndsEncryptInSlices(boolean ofDialer) throws Exception {
+    LinkedNode dialer = new LinkedNode("dialer", OURS, false);
+    LinkedNode listener = voter("listener");
+    dialer.dial(listener);
+    untilLinked(dialer, listener);
+    Set<?> sockets = (Set<?>) ReflectionSupport.tryToReadFieldValue(Links.class.getDeclaredField("sockets"),
+        (ofDialer ? dialer : listener).links).get();
+    assertEncryptsInSlices(ask(() -> (LinkSocket) sockets.iterator().next()).channel);
   }
 
   @Test
