@@ -70,7 +70,7 @@ class DevTest(unittest.TestCase):
                 if result == 4:
                     prices.write_text("TEA = 5")
                 print("p prices.TEA * 21\ncontinue", file=worker.process.stdin, flush=True)
-                worker.until("42")
+                worker.until("42\n(Pdb) ")  # or that prompt would pass for the next breakpoint
                 self.assertEqual(result, answer.result())
             worker.until("prices.py has changed")
             worker.until_ready()
