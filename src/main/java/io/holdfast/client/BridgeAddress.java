@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  * @param name what the client is called where people look at the host, at most 100 characters; by default its main
  *     class and process id
  * @param others more hosts of the same cluster, in the order in which to try them
- * @param patienceMs how long calls wait while no host can be reached, in milliseconds; default 30 s. If the client has
- *     acquired or leased something, they wait for the lease of the session at most
+ * @param patienceMs how long calls wait while no host can be reached, or while the host takes no more calls of this
+ *     client, in milliseconds; default 30 s. If the client has acquired or leased something, they wait for a host for
+ *     the lease of the session at most
  */
 public record BridgeAddress(String host, int port, Key key, long leaseMs, Optional<String> trustPath,
     Optional<String> user, Optional<Certificate> certificate, String name, List<Other> others, long patienceMs) {

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -23,7 +24,8 @@ class BridgeFloodTest extends Floods {
     host = await(Host.start(Vertx.vertx(ONE_LOOP), new HostOptions()));
     port = await(Bridge.start(host, new BridgeOptions(KEY.getBytes(StandardCharsets.UTF_8))
         .setAddress("127.0.0.1", 0))).port();
-    caller = await(SharedObjects.connect(outside, "127.0.0.1:" + port, KEY));
+    caller = await(SharedObjects.connect(outside, BridgeAddress.of("127.0.0.1", port,
+        KEY.getBytes(StandardCharsets.UTF_8)).withPatience(LONGEST_BURST)));
   }
 
   @Override

@@ -41,6 +41,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 abstract class Floods {
   static final String KEY = "the key of the flood tests";
   static final VertxOptions ONE_LOOP = new VertxOptions().setEventLoopPoolSize(1);
+  /** The deadline of its calls, and the patience of a client. */
+  static final Duration LONGEST_BURST = Duration.ofMinutes(5);
 
   protected Host host;
   protected SharedObjects caller;
@@ -73,7 +75,7 @@ abstract class Floods {
     await(host.create("dict", "neighbour", DictValue.of()));
     SharedDict<String, Integer> neighbour = caller.dict("neighbour", String.class, Integer.class);
     await(neighbour.set("a", 0));
-    List<Future<Integer>> burst = flood(caller.within(deploy(ThreadingModel.EVENT_LOOP), Duration.ofMinutes(5)),
+    List<Future<Integer>> burst = flood(caller.within(deploy(ThreadingModel.EVENT_LOOP), LONGEST_BURST),
         100_000);
 
     int[] passed = IntStream.range(0, 21).map(i -> {
